@@ -770,6 +770,11 @@ bridge:
     atOnceInProject: 10
     # Output limit per command.
     mostMebibytes: 1024
+  exports:
+    # Time limit of a scheduled export to a tenant's bucket. No project pays for that traffic.
+    time: 1h
+    # Non-public ranges in which such a bucket may be.
+    allowAddresses: []
   audit:
     # Audit log retention.
     keep: 400d

@@ -17,6 +17,10 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
+      <artifactId>mandala-bucket</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
       <artifactId>mandala-text</artifactId>
     </dependency>
     <dependency>

@@ -141,6 +141,10 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
+      <artifactId>mandala-bucket</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
       <artifactId>mandala-wallet</artifactId>
     </dependency>
     <dependency>
@@ -209,6 +213,11 @@
         <dependency>
           <groupId>network.mandala</groupId>
           <artifactId>mandala-ledger</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-bucket</artifactId>
           <type>test-jar</type>
         </dependency>
         <dependency>

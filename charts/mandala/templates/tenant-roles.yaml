@@ -68,7 +68,7 @@ rules:
     verbs: [create, update, patch, delete]
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [mandala-registry-push, mandala-registry-pull, mandala-git-webhook]
+    resourceNames: [mandala-registry-push, mandala-registry-pull, mandala-git-webhook, mandala-exports]
     verbs: [get]
   - apiGroups: [""]
     resources: [configmaps]

@@ -1418,7 +1418,7 @@ spec:
                         maxLength: 4096
                         type: string
                       name:
-                        description: "storage, postgres, mysql, mongo or redis."
+                        description: "storage, postgres, mysql, mongo or redis, or export for the scheduled exports."
                         maxLength: 20
                         type: string
                       newestAt:
@@ -1432,7 +1432,7 @@ spec:
                           - Tenant
                         type: string
                       schedule:
-                        description: "The tenant's cron expression in UTC, or the greatest age that the provider allows, such as 30h."
+                        description: "The tenant's cron expression in UTC, the time between exports, or the greatest age that the provider allows, such as 30h."
                         maxLength: 100
                         type: string
                       scheduledSince:

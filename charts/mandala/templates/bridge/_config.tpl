@@ -112,6 +112,9 @@ exec:
   atOnceInProject: {{ int .atOnceInProject }}
   mostMebibytes: {{ int .mostMebibytes }}
   {{- end }}
+exports:
+  time: {{ (.Values.bridge.exports).time | default "1h" | quote }}
+  allowAddresses: {{ (.Values.bridge.exports).allowAddresses | default list | toJson }}
 limit:
   {{- range $whose, $rate := .Values.bridge.limit }}
   {{ $whose }}:

@@ -9,7 +9,7 @@ metadata:
   {{- end }}
 automountServiceAccountToken: false
 ---
-# Cluster-wide it knows Projects, and for the provider's overview what nodes have, what pods request, and how agents and spores are.
+# Cluster-wide it knows Projects, the Agents whose exports are due, and for the provider's overview what nodes have, what pods request, and how agents and spores are.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -19,12 +19,15 @@ rules:
   - apiGroups: [mandala.network]
     resources: [projects]
     verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [mandala.network]
+    resources: [agents]
+    verbs: [list]
   {{- if .Values.bridge.providerKeys }}
   - apiGroups: [""]
     resources: [nodes, pods]
     verbs: [list]
   - apiGroups: [mandala.network]
-    resources: [agents, spores]
+    resources: [spores]
     verbs: [list]
   {{- end }}
 ---
@@ -118,7 +121,7 @@ rules:
     verbs: [create]
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [mandala-bridge-environment, mandala-bridge-key, mandala-git-webhook]
+    resourceNames: [mandala-bridge-environment, mandala-bridge-key, mandala-git-webhook, mandala-exports]
     verbs: [get, patch]
   - apiGroups: [""]
     resources: [secrets]

@@ -37,6 +37,7 @@ cli/admin:
 cli/tenant:
   - cluster
   - crds
+  - lib/base/bucket
   - lib/base/http
   - lib/base/identity
   - lib/base/kubernetes
@@ -270,6 +271,7 @@ services/activator:
 
 services/bridge:
   - crds
+  - lib/base/bucket
   - lib/base/http
   - lib/base/identity
   - lib/base/kubernetes

@@ -67,6 +67,9 @@ exec:
   atOnce: 50
   atOnceInProject: 10
   mostMebibytes: 1024
+exports:
+  time: "1h"
+  allowAddresses: []
 limit:
   address:
     perSecond: 0

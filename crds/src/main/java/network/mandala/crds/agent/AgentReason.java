@@ -302,7 +302,7 @@ public enum AgentReason implements ConditionReason {
   SCHEDULED_BACKUP_MISSING(
       "ScheduledBackupMissing",
       Actor.TENANT,
-      "A database's scheduled backup has failed, or is four hours late.",
+      "A database's scheduled backup has failed, or it or a scheduled export is four hours late.",
       "Follow the message. It clears with the next backup."),
   PROVIDER_BACKUP_MISSING(
       "ProviderBackupMissing",

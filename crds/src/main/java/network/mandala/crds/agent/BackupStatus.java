@@ -10,7 +10,10 @@ import io.fabric8.generator.annotation.Size;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record BackupStatus(
-    @Required @Size(max = 20) @JsonPropertyDescription("storage, postgres, mysql, mongo or redis.")
+    @Required
+        @Size(max = 20)
+        @JsonPropertyDescription(
+            "storage, postgres, mysql, mongo or redis, or export for the scheduled exports.")
         String name,
     @Required @JsonPropertyDescription("Who makes and restores them.") BackupOwner owner,
     @Size(max = 253) @JsonPropertyDescription("Claim that holds the data.") String volume,
@@ -20,7 +23,7 @@ public record BackupStatus(
         String newestAt,
     @Size(max = 100)
         @JsonPropertyDescription(
-            "The tenant's cron expression in UTC, or the greatest age that the provider allows, such as 30h.")
+            "The tenant's cron expression in UTC, the time between exports, or the greatest age that the provider allows, such as 30h.")
         String schedule,
     @Size(max = 40)
         @JsonPropertyDescription("Since when that schedule has applied without a break.")

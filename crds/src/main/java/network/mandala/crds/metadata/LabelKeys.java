@@ -54,6 +54,10 @@ public final class LabelKeys {
   @Key(on = "Agent", writers = "operator", readers = "operator client console", format = "name")
   public static final String PREVIEW = "mandala.network/preview";
 
+  /** The Agent has scheduled exports. */
+  @Key(on = "Agent", writers = "client", readers = "client", format = "true")
+  public static final String EXPORTED = "mandala.network/exported";
+
   /** It runs the code of a fork, so it is kept from the rest of its project. */
   @Key(
       on = "Agent Pod",

@@ -201,7 +201,7 @@ public final class ResourceAnnotations {
 
   /**
    * An import loads the agent's data. Until it is removed, the databases run and the volume exists,
-   * but no release starts.
+   * but no release starts. Its earlier releases stop, and are forgotten.
    */
   @Key(on = "Agent", writers = "client", readers = "operator client", format = "true")
   public static final String IMPORTING = "mandala.network/importing";
@@ -212,6 +212,13 @@ public final class ResourceAnnotations {
    */
   @Key(on = "Agent", writers = "client", readers = "operator client", format = "text")
   public static final String IMPORTED = "mandala.network/imported";
+
+  /**
+   * When the bridge exports the application to the tenant's bucket, and how that went. The keys are
+   * in the Secret {@code mandala-exports}.
+   */
+  @Key(on = "Agent", writers = "client", readers = "operator client", format = "JSON")
+  public static final String EXPORT_SCHEDULE = "mandala.network/export-schedule";
 
   /**
    * A new value asks for the present usage. The answer is the ConfigMap {@code AGENT-metrics},

@@ -30,6 +30,8 @@ import network.mandala.bridge.metric.BridgeMetrics;
 import network.mandala.bridge.payment.PaymentEndpoints;
 import network.mandala.bridge.route.RequestPipeline;
 import network.mandala.bridge.route.Routes;
+import network.mandala.bridge.schedule.BridgeExporter;
+import network.mandala.bridge.schedule.ScheduledExports;
 import network.mandala.bridge.session.Sessions;
 import network.mandala.bridge.template.ProviderTemplates;
 import network.mandala.bridge.v2.DepositResource;
@@ -69,6 +71,8 @@ public final class BridgeProcess implements Running {
   private static final Duration SOON = Duration.ofSeconds(2);
 
   private static final Duration SPENDS = Duration.ofSeconds(5);
+
+  private static final Duration SCHEDULES = Duration.ofSeconds(30);
 
   private final BridgeConfig config;
   private final BridgeSecrets secrets;
@@ -235,9 +239,12 @@ public final class BridgeProcess implements Running {
     var progress =
         new DeploymentLogWriter(services.deploymentStore, services.projects, services.logs);
     var wallet = new WalletJobs(config.wallet(), secrets.walletKeys(), verifiers, database, money);
+    var exporter = new BridgeExporter(services.exports, services.tenants, services.actors);
+    var scheduled = new ScheduledExports(config.exports(), client, exporter, changes, clock);
     var tasks =
         new PeriodicTasks(
             e -> e instanceof LedgerUnavailable || e instanceof KubernetesClientException);
+    var exports = tasks.draining(() -> closing.getCount() > 0 && scheduled.runNext());
     return tasks
         .every(
             HOUSEKEEPING,
@@ -261,6 +268,9 @@ public final class BridgeProcess implements Running {
         .every(Duration.ZERO, ProviderTemplates.REFRESH, "templates", services.templates::refresh)
         .every(config.wallet().every(), "wallets", () -> wallet.runOnce(archive::recoverSpends))
         .every(SOON, "archive", archive)
+        // Two at a time, which leaves room for the exports that people wait for.
+        .every(SCHEDULES, "scheduled-exports-1", exports)
+        .every(SCHEDULES.multipliedBy(3).dividedBy(2), SCHEDULES, "scheduled-exports-2", exports)
         .every(SPENDS, "withdrawals", () -> wallet.runForWithdrawals(archive::recoverSpends))
         .every(SPENDS, "spends", wallet::follow);
   }

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -73,6 +74,8 @@ import network.mandala.tenant.service.archive.ApplicationExport;
 import network.mandala.tenant.service.archive.ApplicationImport;
 import network.mandala.tenant.service.archive.ArchiveWriter;
 import network.mandala.tenant.service.archive.PodData;
+import network.mandala.tenant.service.archive.Promotion;
+import network.mandala.tenant.service.progress.Waiting;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -217,6 +220,98 @@ class MovingIT {
     assertThatThrownBy(() -> there.load(archive, "shop"))
         .hasMessageContaining("generated secret SEAL");
     assertThat(there.api.agents().list()).allMatch(ImportRecord::isLoading);
+  }
+
+  @Test
+  void aStandbyTakesTheArchivesProgramAndDataAndKeepsItsDomains() throws IOException {
+    var there = standby();
+    var volume = there.pods.volumes().resolve("shop");
+    var before = there.api.agents().get("shop");
+    assertThatThrownBy(() -> there.load(archive, "shop")).hasMessageContaining("agent shop exists");
+
+    there.promote(archive, there::forgetReleases);
+
+    var main = there.api.agents().get("shop");
+    var spec = main.getSpec();
+    assertThat(main.getMetadata().getUid()).isEqualTo(before.getMetadata().getUid());
+    assertThat(spec.domains()).containsExactlyInAnyOrder("own.example.com", "shop.example.com");
+    assertThat(spec.sharedDomains()).isEqualTo(before.getSpec().sharedDomains()).isNotEmpty();
+    assertThat(spec.suspend()).isFalse();
+    assertThat(spec.source().image()).isNull();
+    assertThat(ImportRecord.of(main).orElseThrow().isAbout(spec.source())).isTrue();
+    assertThat(there.pods.value(spec.secretEnv().get("SEAL"))).isEqualTo("sealed");
+    assertThat(shell(volume, LISTING))
+        .isEqualTo(shell(origin.pods.volumes().resolve("shop"), LISTING));
+    assertThat(there.api.agents().get("shop-worker").getSpec().suspend()).isTrue();
+
+    Files.writeString(volume.resolve("written since"), "");
+    there.api.agents().suspend("shop");
+    there.promote(archive, () -> {});
+    assertThat(volume.resolve("written since")).exists();
+    assertThat(there.api.agents().get("shop").getSpec().suspend()).isFalse();
+
+    FieldManager.BRIDGE.apply(
+        API.client(), Agent.class, there.namespace, "shop", fields("source: {image: 'a:1'}"));
+    assertThat(there.api.agents().get("shop").getSpec().domains()).contains("own.example.com");
+  }
+
+  @Test
+  void noDataOfAStandbyIsTouchedBeforeItHasStoppedAndThePromotionCanBeRepeated()
+      throws IOException {
+    var there = standby();
+    var stale = there.pods.volumes().resolve("shop/stale");
+
+    assertThatThrownBy(
+            () ->
+                there.promote(
+                    archive,
+                    () -> {
+                      throw new CancellationException();
+                    }))
+        .isInstanceOf(CancellationException.class);
+    assertThat(stale).exists();
+    assertThat(there.loaded).isEmpty();
+
+    there.promote(archive, there::forgetReleases);
+    assertThat(stale).doesNotExist();
+    assertThat(there.api.agents().get("shop").getSpec().domains()).contains("own.example.com");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shop-worker, '', belongs to another application",
+    "shop-extra, v0 shop shop-extra, lacks the service shop-extra"
+  })
+  void aStandbyWithOtherAgentsThanTheArchivesIsLeftAlone(String other, String version, String words)
+      throws IOException {
+    var there = standby();
+    there.running(other, "source: {image: 'b:1'}", "image: 'b:1'", "");
+    there.merge(
+        other,
+        "metadata: {annotations: {%s: '%s'}}"
+            .formatted(ResourceAnnotations.APPLICATION_VERSION, version));
+
+    assertThatThrownBy(() -> there.promote(archive, there::forgetReleases))
+        .hasMessageContaining(words);
+    assertThat(there.api.agents().list()).noneMatch(ImportRecord::isLoading);
+  }
+
+  /** It is suspended, and has an older program, other data and a generated secret of its own. */
+  private static Place standby() throws IOException {
+    var there = new Place(DESTINATION);
+    there.secret(new GeneratedSecret("shop", "SEAL").key().name(), Map.of("SEAL", "another"));
+    there.running(
+        "shop",
+        "{source: {image: 'a:1'}, storage: {size: 1Gi}, generatedSecrets: [SEAL], domains: [own.example.com]}",
+        "image: 'a:1'",
+        "");
+    there.merge(
+        "shop",
+        "spec: {suspend: true, sharedDomains: {own.example.com: 'acme:%s'}}"
+            .formatted("a".repeat(43)));
+    Files.writeString(
+        Files.createDirectories(there.pods.volumes().resolve("shop")).resolve("stale"), "");
+    return there;
   }
 
   @ParameterizedTest
@@ -478,6 +573,19 @@ class MovingIT {
 
     void load(ApplicationArchive from, String name) throws IOException {
       new ApplicationImport(api, pods, this, _ -> {}).run(from, name);
+    }
+
+    /** The operator runs when the promotion waits for it. */
+    void promote(ApplicationArchive from, Runnable operator) throws IOException {
+      var waiting =
+          new Waiting(_ -> operator.run(), Duration.ofMinutes(1), "", IllegalStateException::new);
+      new Promotion(new ApplicationImport(api, pods, this, _ -> {}), waiting).run(from, "shop");
+    }
+
+    void forgetReleases() {
+      status(
+          API.client().resources(Agent.class).inNamespace(namespace).withName("shop"),
+          fields("status: {releases: []}"));
     }
 
     void secret(String name, Map<String, String> values) {

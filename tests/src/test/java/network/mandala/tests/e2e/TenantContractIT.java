@@ -263,6 +263,20 @@ class TenantContractIT {
       var _ = pod.await(CONSOLE, TIMEOUT);
     }
     assertThat(archives.start("copy", application.id(), true).agent().getSpec().suspend()).isTrue();
+    // The schedule of a suspended agent rests, so nobody calls this bucket.
+    var bucket =
+        Map.of(
+            "S3_URL",
+            "https://s3.example.test/b",
+            "S3_ACCESS_KEY_ID",
+            "id",
+            "S3_SECRET_ACCESS_KEY",
+            "key");
+    project.exportSchedules().schedule("copy", bucket, "correct horse battery", 1, 1);
+    project.exportSchedules().unschedule("copy");
+    var newer = "b".repeat(32);
+    assertThat(project.replacements().check("copy", newer, copy)).isEqualTo(ImportState.ABSENT);
+    project.replacements().replace("copy", newer, copy);
     project.agents().delete("copy");
     TestCluster.await().until(() -> project.agents().list().size() == 2);
   }

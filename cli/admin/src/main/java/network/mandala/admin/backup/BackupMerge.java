@@ -15,6 +15,7 @@ import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.kubernetes.tenant.LogArchive;
 import network.mandala.kubernetes.tenant.ProjectCopy;
+import network.mandala.tenant.service.archive.ExportKeys;
 import network.mandala.terminal.Failure;
 
 /**
@@ -23,8 +24,12 @@ import network.mandala.terminal.Failure;
  * the later one. Pure.
  */
 final class BackupMerge {
-  /** No volume depends on these. The old secret of a webhook may have been replaced as leaked. */
-  private static final Set<String> NEWEST_NAMES = Set.of("mandala-git-webhook", LogArchive.NAME);
+  /**
+   * No volume depends on these. The old secret of a webhook or a bucket may have been replaced as
+   * leaked.
+   */
+  private static final Set<String> NEWEST_NAMES =
+      Set.of("mandala-git-webhook", ExportKeys.SECRET, LogArchive.NAME);
 
   /** The operator writes these anew when it starts. */
   private static final Set<String> REWRITTEN_NAMES =

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
       RunCommand.class,
       CopyCommand.class,
       ExportCommand.class,
+      ScheduleExportCommand.class,
       ImportCommand.class,
       MetricsCommand.class,
       StatusCommand.class,

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.database.ArchivedDatabase;
+import network.mandala.cli.follow.Polling;
 import network.mandala.cli.project.ProjectOption;
 import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.ProjectApi;
@@ -20,9 +21,11 @@ import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.service.archive.ApplicationArchive;
 import network.mandala.tenant.service.archive.ApplicationImport;
+import network.mandala.tenant.service.archive.Promotion;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
+import network.mandala.terminal.file.TemporaryFile;
 import network.mandala.text.PlainText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,16 +36,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description =
-        "Creates an application from the file of an export, loads its data, and starts it. It replaces nothing, and can be repeated if it breaks off.")
+        "Creates an application from the file of an export, loads its data, and starts it. It replaces nothing unasked, and can be repeated if it breaks off.")
 final class ImportCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;
   @Mixin private ProjectOption project;
+  @Mixin private BucketOption bucket;
   @Mixin private TimeoutOption timeout = new TimeoutOption("30m");
 
   @Parameters(
       paramLabel = "FILE",
-      description = "Its passphrase is asked for, or is $MANDALA_PASSPHRASE.")
+      description =
+          "With --s3, the exported agent's name for its newest export, or NAME/TIME. The passphrase is asked for, or is $MANDALA_PASSPHRASE.")
   private Path file;
 
   @Option(
@@ -58,26 +63,53 @@ final class ImportCommand implements Runnable {
           "A hidden secret, which no archive has; may be repeated. Without a value it is taken from your environment. Others are asked for.")
   private List<String> secrets = List.of();
 
+  @Option(
+      names = "--replace",
+      description =
+          "Replace the application of that name, with all its data and releases. It keeps its domains and certificates.")
+  private boolean replace;
+
   @Override
   public void run() {
-    if (!Files.isRegularFile(file)) {
+    if (!bucket.isGiven() && !Files.isRegularFile(file)) {
       throw new Failure("there is no file " + file);
     }
     var console = output.console();
     var given = new HashMap<String, String>();
     secrets.forEach(
         secret -> new SecretValues(System::getenv, SecretValues::ask).read(secret, given));
-    try (var archive = ApplicationArchive.open(file, Passphrase.ofProcess().read());
+    var passphrase = Passphrase.ofProcess().read();
+    try {
+      if (bucket.isGiven()) {
+        try (var copy = TemporaryFile.create()) {
+          bucket.download(file.toString(), copy.path(), console);
+          load(copy.path(), passphrase, given, console);
+        }
+      } else {
+        load(file, passphrase, given, console);
+      }
+    } catch (IOException e) {
+      throw new Failure("cannot import " + file + ": " + Failure.words(e), e);
+    }
+  }
+
+  private void load(Path path, String passphrase, Map<String, String> given, Console console)
+      throws IOException {
+    try (var archive = ApplicationArchive.open(path, passphrase);
         var at = target.open()) {
       var api = at.project(project.name());
       var main = Objects.requireNonNullElse(name, archive.application().agents().getFirst().name());
-      var result =
+      var loader =
           new ApplicationImport(
-                  api,
-                  new HeldDataPods(api, console, timeout),
-                  new Steps(api, console, timeout, given),
-                  console::progress)
-              .run(archive, main);
+              api,
+              new HeldDataPods(api, console, timeout),
+              new Steps(api, console, timeout, given),
+              console::progress);
+      var result =
+          replace
+              ? new Promotion(loader, new Polling(console).upTo(timeout.duration()))
+                  .run(archive, main)
+              : loader.run(archive, main);
       result.notes().forEach(note -> console.progress("note: " + PlainText.line(note)));
       console.progress("all data is loaded; starting");
       var agents =
@@ -87,8 +119,6 @@ final class ImportCommand implements Runnable {
       console.answer(
           () -> agents.stream().map(ImportCommand::line).collect(Collectors.joining("\n")),
           Map.of("agents", agents, "notes", result.notes()));
-    } catch (IOException e) {
-      throw new Failure("cannot import " + file + ": " + Failure.words(e), e);
     }
   }
 

@@ -19,6 +19,7 @@ import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -33,11 +34,13 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 public final class Bucket implements AutoCloseable {
   private static final int KEY_BYTES = 32;
   private static final int SEGMENT_BYTES = 1 << 20;
+  private static final int COPY_BYTES = 1 << 16;
 
   /** Services do not agree on the status for a protected object. */
   private static final Set<Integer> REFUSALS = Set.of(400, 403, 405, 409);
 
   private final BucketSettings settings;
+  private final SdkHttpClient http;
   private final S3Client s3;
 
   /** Writes an object's content, and leaves the stream open. */
@@ -48,6 +51,17 @@ public final class Bucket implements AutoCloseable {
 
   /** It uses only the given address and credentials, never those of the machine. */
   public Bucket(BucketSettings settings) {
+    this(
+        settings,
+        UrlConnectionHttpClient.builder()
+            .connectionTimeout(Duration.ofSeconds(10))
+            .socketTimeout(Duration.ofMinutes(2))
+            .build());
+  }
+
+  /** With another way to the server, which it closes too. */
+  public Bucket(BucketSettings settings, SdkHttpClient http) {
+    this.http = http;
     this.settings = settings;
     s3 =
         S3Client.builder()
@@ -57,10 +71,7 @@ public final class Bucket implements AutoCloseable {
             .credentialsProvider(
                 StaticCredentialsProvider.create(
                     AwsBasicCredentials.create(settings.accessKeyId(), settings.secretAccessKey())))
-            .httpClientBuilder(
-                UrlConnectionHttpClient.builder()
-                    .connectionTimeout(Duration.ofSeconds(10))
-                    .socketTimeout(Duration.ofMinutes(2)))
+            .httpClient(http)
             // Not every compatible service has host names for buckets, chunked bodies or the newer
             // checksums.
             .serviceConfiguration(
@@ -72,16 +83,53 @@ public final class Bucket implements AutoCloseable {
 
   /** The object appears whole or not at all. */
   public void put(String name, Content content) throws IOException {
-    var upload = new Upload(s3, settings.bucket(), settings.prefix() + name);
+    putAsIs(
+        name,
+        Upload.PART_BYTES,
+        upload -> {
+          try {
+            var out = cipher().newEncryptingStream(upload, name.getBytes(StandardCharsets.UTF_8));
+            content.writeTo(out);
+            out.close();
+          } catch (GeneralSecurityException e) {
+            throw failure("write", name, e);
+          }
+        });
+  }
+
+  /** The same for content that is encrypted already. One part at a time is in memory. */
+  void putAsIs(String name, int partBytes, Content content) throws IOException {
+    var upload = new Upload(s3, settings.bucket(), settings.prefix() + name, partBytes);
     try {
-      var out = cipher().newEncryptingStream(upload, name.getBytes(StandardCharsets.UTF_8));
-      content.writeTo(out);
-      out.close();
+      content.writeTo(upload);
       upload.complete();
-    } catch (SdkException | GeneralSecurityException e) {
+    } catch (SdkException e) {
       throw failure("write", name, e);
     } finally {
       upload.abortIfUnfinished();
+    }
+  }
+
+  /** Copies an object as it is stored, and fails if it has another size. */
+  void copyAsIs(String name, long sizeBytes, OutputStream out) throws IOException {
+    try (var in =
+        s3.getObject(get -> get.bucket(settings.bucket()).key(settings.prefix() + name))) {
+      var buffer = new byte[COPY_BYTES];
+      long left = sizeBytes;
+      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        left -= count;
+        if (left < 0) {
+          in.abort();
+          break;
+        }
+        out.write(buffer, 0, count);
+      }
+      if (left != 0) {
+        throw new IOException(
+            "%s%s does not have its %d bytes".formatted(settings, name, sizeBytes));
+      }
+    } catch (SdkException e) {
+      throw failure("read", name, e);
     }
   }
 
@@ -160,6 +208,7 @@ public final class Bucket implements AutoCloseable {
   @Override
   public void close() {
     s3.close();
+    http.close();
   }
 
   private AesGcmHkdfStreaming cipher() throws GeneralSecurityException {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Where a bucket is, and its keys.
  *
  * @param prefix empty, or a folder with its closing slash
- * @param encryptionKey 32 bytes in hexadecimal
+ * @param encryptionKey 32 bytes in hexadecimal; empty for files that are encrypted already
  */
 public record BucketSettings(
     URI endpoint,
@@ -50,10 +50,20 @@ public record BucketSettings(
 
   /** A message never repeats a value. */
   public static BucketSettings parse(Map<String, String> variables) throws IOException {
+    return parse(variables, REQUIRED);
+  }
+
+  /** The same for a bucket of exports, which have their own encryption. */
+  public static BucketSettings parseWithoutKey(Map<String, String> variables) throws IOException {
+    return parse(variables, List.of(URL, ACCESS_KEY_ID, SECRET_ACCESS_KEY));
+  }
+
+  private static BucketSettings parse(Map<String, String> variables, List<String> required)
+      throws IOException {
     // kubectl keeps the quotes of an env file.
     UnaryOperator<String> value =
         name -> variables.getOrDefault(name, "").strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
-    var missing = REQUIRED.stream().filter(name -> value.apply(name).isEmpty()).toList();
+    var missing = required.stream().filter(name -> value.apply(name).isEmpty()).toList();
     if (!missing.isEmpty()) {
       throw new IOException("the bucket's settings lack " + String.join(", ", missing));
     }
@@ -62,7 +72,8 @@ public record BucketSettings(
       throw new IOException(
           URL + " must look like https://HOST/BUCKET or https://HOST/BUCKET/FOLDER");
     }
-    if (!value.apply(ENCRYPTION_KEY).matches("[0-9a-fA-F]{64}")) {
+    if (required.contains(ENCRYPTION_KEY)
+        && !value.apply(ENCRYPTION_KEY).matches("[0-9a-fA-F]{64}")) {
       throw new IOException(
           ENCRYPTION_KEY + " must be 64 hexadecimal digits, as 'openssl rand -hex 32' prints them");
     }

@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /** Sends one object of unknown size, in parts if it is large. Closing does not complete it. */
 final class Upload extends OutputStream {
-  /** All parts but the last have this size. S3 allows 10,000 of them: 312 GiB. */
+  /** The usual size of all parts but the last. S3 allows 10,000 of them: 312 GiB. */
   static final int PART_BYTES = 32 << 20;
 
   private static final int MAX_PARTS = 10_000;
@@ -24,6 +24,7 @@ final class Upload extends OutputStream {
   private final S3Client s3;
   private final String bucket;
   private final String key;
+  private final int partBytes;
   private final List<CompletedPart> parts = new ArrayList<>();
   private final Buffer buffer = new Buffer();
   private String id;
@@ -46,10 +47,11 @@ final class Upload extends OutputStream {
     }
   }
 
-  Upload(S3Client s3, String bucket, String key) {
+  Upload(S3Client s3, String bucket, String key, int partBytes) {
     this.s3 = s3;
     this.bucket = bucket;
     this.key = key;
+    this.partBytes = partBytes;
   }
 
   @Override
@@ -60,10 +62,15 @@ final class Upload extends OutputStream {
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
     for (int done = 0; done < length; ) {
-      if (buffer.size() == PART_BYTES) {
-        sendPart();
+      if (buffer.size() == partBytes) {
+        try {
+          sendPart();
+        } catch (SdkException e) {
+          throw new IOException(
+              "cannot write %s to bucket %s: %s".formatted(key, bucket, e.getMessage()), e);
+        }
       }
-      int taken = Math.min(length - done, PART_BYTES - buffer.size());
+      int taken = Math.min(length - done, partBytes - buffer.size());
       buffer.write(bytes, offset + done, taken);
       done += taken;
     }
@@ -92,7 +99,9 @@ final class Upload extends OutputStream {
 
   private void sendPart() throws IOException {
     if (parts.size() == MAX_PARTS) {
-      throw new IOException(key + " is larger than 312 GiB, the limit for one file in a bucket");
+      throw new IOException(
+          "%s is larger than %d GiB, the limit for one file in a bucket"
+              .formatted(key, (long) MAX_PARTS * partBytes >> 30));
     }
     if (id == null) {
       id = s3.createMultipartUpload(begin -> begin.bucket(bucket).key(key)).uploadId();

@@ -86,6 +86,16 @@ public record AgentChildren(Observed observed, Instant now, RandomGenerator rand
           BUILDING,
           List.of(Ingress.class, HorizontalPodAutoscaler.class, PodDisruptionBudget.class));
 
+  /** Includes the workloads that an agent had before an import replaced it. */
+  private static final Set<Class<? extends HasMetadata>> LOADING =
+      plus(
+          BUILDING,
+          List.of(
+              Deployment.class,
+              CronJob.class,
+              HorizontalPodAutoscaler.class,
+              PodDisruptionBudget.class));
+
   /** Includes database servers, which would otherwise recreate their deleted volumes. */
   private static final Set<Class<? extends HasMetadata>> RECLAIMED =
       plus(SUSPENDED, List.of(StatefulSet.class, CronJob.class));
@@ -169,7 +179,8 @@ public record AgentChildren(Observed observed, Instant now, RandomGenerator rand
         }
         desired.addAll(oneOffs(await, null, null));
         desired.addAll(RetainedObjects.of(observed, desired, observed.status().releases()));
-        yield new DesiredObjects(desired, BUILDING);
+        yield new DesiredObjects(
+            desired, ImportRecord.isLoading(observed.agent()) ? LOADING : BUILDING);
       }
       case AgentPlan.Run run -> running(run);
       case AgentPlan.Suspend suspend -> suspended(suspend);

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.agent.decide.build.BuildStep;
 import network.mandala.operator.agent.decide.plan.AgentPlan;
 import network.mandala.operator.agent.decide.plan.PlannedCommands;
+import network.mandala.operator.agent.decide.status.AgentStatuses;
 import network.mandala.operator.project.ProjectGate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +75,30 @@ class ImportTest {
         .with(
             Json.PLAIN.convertValue(
                 Map.of("releases", plan.releases(), "releaseCommands", runs), AgentStatus.class));
+    assertThat(plan(agent).releasing()).isEmpty();
+  }
+
+  @Test
+  void anAgentThatIsReplacedLosesItsWorkloadsAndReleasesAndThenStartsAsANewOneDoes() {
+    var agent = imported("releaseCommand: migrate").with(claim());
+    var first = (AgentPlan.Run) plan(agent);
+    agent
+        .with(AgentStatuses.of(agent.observed(), first, null, NOW))
+        .recorded(first.target())
+        .running(first.target(), 1, 1)
+        .set("releaseCommand=upgrade")
+        .annotated(ResourceAnnotations.IMPORTED, "newer a")
+        .annotated(ResourceAnnotations.IMPORTING, "true");
+
+    var objects = new AgentChildren(agent.observed(), NOW, AnAgent.RANDOM).desired(plan(agent));
+    var status = AgentStatuses.of(agent.observed(), plan(agent), null, NOW);
+
+    assertThat(objects.desired()).noneMatch(Deployment.class::isInstance);
+    assertThat(objects.kinds()).contains(Deployment.class).doesNotContain(Ingress.class);
+    assertThat(status.releases()).isEmpty();
+
+    agent.with(status).with((Deployment) null).annotated(ResourceAnnotations.IMPORTING, "");
+    assertThat(plan(agent).target().id()).isNotEqualTo(first.target().id());
     assertThat(plan(agent).releasing()).isEmpty();
   }
 

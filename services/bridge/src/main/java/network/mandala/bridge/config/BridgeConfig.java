@@ -18,6 +18,7 @@ import network.mandala.bridge.limit.LimitSettings;
 import network.mandala.bridge.limit.Rate;
 import network.mandala.bridge.model.ModelSettings;
 import network.mandala.bridge.project.SignUpSettings;
+import network.mandala.bridge.schedule.ScheduleSettings;
 import network.mandala.bridge.template.TemplateRepository;
 import network.mandala.bridge.upload.UploadSettings;
 import network.mandala.registry.artifact.Limits;
@@ -50,6 +51,7 @@ public record BridgeConfig(
     Duration uploadUrlLife,
     UploadSettings upload,
     ExecSettings exec,
+    ScheduleSettings exports,
     int healthPort,
     LimitSettings limits,
     Duration auditKeep,
@@ -128,6 +130,7 @@ public record BridgeConfig(
         in.duration("upload.urlLife", Duration.ofHours(2), "how long an upload URL is valid"),
         readUpload(in),
         readExec(in),
+        ScheduleSettings.read(in),
         in.intBetween("health.port", 0, 65535, 8081, "port for health checks and metrics"),
         new LimitSettings(
             rate(in, "identity", 100, 500, "calls per identity"),

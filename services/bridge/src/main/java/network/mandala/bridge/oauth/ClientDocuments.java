@@ -7,9 +7,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.oauth2.sdk.OAuth2Error;
 import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,21 +16,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import network.mandala.bridge.limit.Network;
+import network.mandala.bridge.outbound.GuardedClients;
 import network.mandala.runtime.AddressRules;
 import network.mandala.runtime.http.Refusal;
-import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
-import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
-import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.util.Timeout;
 
 /** Fetches client ID metadata documents, whose URLs anybody can choose. Thread-safe. */
 final class ClientDocuments {
@@ -123,7 +112,7 @@ final class ClientDocuments {
       throw Refusal.of(503, "The bridge is fetching too many clients' documents; try again");
     }
     CompletableFuture.delayedExecutor(deadline.toSeconds(), TimeUnit.SECONDS).execute(get::cancel);
-    try (var http = client()) {
+    try (var http = GuardedClients.create(rules, tls.get(), deadline)) {
       try {
         var answer = http.executeOpen(null, get, null);
         int status = answer.getCode();
@@ -146,42 +135,6 @@ final class ClientDocuments {
               + " seconds");
     } finally {
       release(network);
-    }
-  }
-
-  private CloseableHttpClient client() {
-    var timeout = Timeout.of(deadline);
-    var heads = Http1Config.custom().setMaxHeaderCount(100).setMaxLineLength(16 << 10).build();
-    return HttpClients.custom()
-        .disableRedirectHandling()
-        .disableAutomaticRetries()
-        .disableCookieManagement()
-        .disableContentCompression()
-        .setConnectionManager(
-            PoolingHttpClientConnectionManagerBuilder.create()
-                .setDnsResolver(new PublicAddresses())
-                .setTlsSocketStrategy(new DefaultClientTlsStrategy(tls.get()))
-                .setConnectionFactory(
-                    ManagedHttpClientConnectionFactory.builder().http1Config(heads).build())
-                .setDefaultConnectionConfig(
-                    ConnectionConfig.custom()
-                        .setConnectTimeout(timeout)
-                        .setSocketTimeout(timeout)
-                        .build())
-                .build())
-        .build();
-  }
-
-  /** The connection uses the very addresses that were checked, which prevents DNS rebinding. */
-  private final class PublicAddresses extends SystemDefaultDnsResolver {
-    @Override
-    public InetAddress[] resolve(String host) throws UnknownHostException {
-      var addresses = super.resolve(host);
-      if (!Stream.of(addresses).allMatch(rules::mayCall)) {
-        throw new UnknownHostException(host);
-      }
-      // Each address that does not answer takes a timeout of its own.
-      return Stream.of(addresses).limit(2).toArray(InetAddress[]::new);
     }
   }
 

@@ -32,7 +32,7 @@ public record LocalPods(KubernetesClient client, String namespace, Path volumes)
         client.resources(Agent.class).inNamespace(namespace).withName(name).require().getSpec();
     var keys = new HashMap<>(spec.secretEnv());
     spec.generatedSecrets()
-        .forEach(secret -> keys.put(secret, new GeneratedSecret(name, secret).key()));
+        .forEach(secret -> keys.putIfAbsent(secret, new GeneratedSecret(name, secret).key()));
     Stream.ofNullable(spec.egress())
         .flatMap(it -> it.secrets().stream())
         .forEach(hidden -> keys.remove(hidden.name()));

@@ -13,6 +13,8 @@ public final class Catalog {
               Addresses.class,
               Agents.class,
               Archives.class,
+              Replacements.class,
+              ExportSchedules.class,
               Pushes.class,
               Deploys.class,
               Templates.class,

@@ -34,6 +34,14 @@ public record ProjectApi(TenantApi api, String name, BiConsumer<Endpoint, Object
     return group(Archives.class);
   }
 
+  public Replacements replacements() {
+    return group(Replacements.class);
+  }
+
+  public ExportSchedules exportSchedules() {
+    return group(ExportSchedules.class);
+  }
+
   public Pushes pushes() {
     return group(Pushes.class);
   }

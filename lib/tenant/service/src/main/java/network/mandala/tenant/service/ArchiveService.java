@@ -93,6 +93,13 @@ record ArchiveService(Scope scope) implements Archives {
       return stateOf(existing, archive);
     }
     requireNoVolume(name);
+    requireValid(name, imported);
+    return ImportState.ABSENT;
+  }
+
+  /** Fails as the write of its spec would. */
+  void requireValid(String name, ImportedAgent imported) {
+    var content = imported.content();
     if (content.spec().path("userNamespace").asBoolean()
         && UserNamespace.Support.of(scope.readProject().getStatus())
             == UserNamespace.Support.NONE) {
@@ -126,7 +133,6 @@ record ArchiveService(Scope scope) implements Archives {
               .formatted(name, e.getStatus().getMessage()),
           e);
     }
-    return ImportState.ABSENT;
   }
 
   private static ImportState stateOf(Agent agent, String archive) {

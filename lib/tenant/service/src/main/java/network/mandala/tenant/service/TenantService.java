@@ -69,6 +69,8 @@ public record TenantService(
         Stream.<Function<Scope, Object>>of(
                 AgentService::new,
                 ArchiveService::new,
+                ReplacementService::new,
+                ExportScheduleService::new,
                 ProjectService::new,
                 MemberService::new,
                 AddressService::new,

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.agent.application.ImportRecord;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.ReleaseCommandRun;
 import network.mandala.crds.agent.ReleaseCommandState;
@@ -36,6 +37,10 @@ public final class PlannedCommands {
       return runs;
     }
     runs.removeIf(run -> isCanceled(observed, plan, run));
+    if (ImportRecord.isLoading(observed.agent())) {
+      // They worked on the data that the import replaces.
+      runs.removeIf(run -> run.state() != ReleaseCommandState.RUNNING);
+    }
     plan.releasing()
         .filter(BuildStep.Releasing::needsJob)
         .forEach(

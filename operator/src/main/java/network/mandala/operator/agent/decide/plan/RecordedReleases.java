@@ -2,6 +2,7 @@ package network.mandala.operator.agent.decide.plan;
 
 import java.util.List;
 import java.util.Optional;
+import network.mandala.agent.application.ImportRecord;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseCommandState;
 import network.mandala.crds.agent.ReleaseState;
@@ -23,8 +24,14 @@ final class RecordedReleases {
         .findFirst();
   }
 
-  /** The release that the Deployment or the schedule runs; without one, the one that ran last. */
+  /**
+   * The release that the Deployment or the schedule runs; without one, the one that ran last. An
+   * import ends all releases, because their code may not fit the data that it loads.
+   */
   static Optional<Target> current(Observed observed) {
+    if (ImportRecord.isLoading(observed.agent())) {
+      return Optional.empty();
+    }
     var running =
         find(
             observed,

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.agent.application.ImportRecord;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.DatabaseStatus;
@@ -58,6 +59,8 @@ public final class AgentStatuses {
     var pods = observed.deployment() == null ? null : observed.deployment().getStatus();
     var target = plan.target();
     var release = target == null ? before.release() : serving(plan, target);
+    boolean hasNoReleases =
+        plan instanceof AgentPlan.Await && ImportRecord.isLoading(observed.agent());
     return new AgentStatus(
         observed.agent().getMetadata().getGeneration(),
         plan instanceof AgentPlan.Leave ? before.url() : url(observed, target),
@@ -67,8 +70,8 @@ public final class AgentStatuses {
         plan instanceof AgentPlan.Leave
             ? before.build()
             : BuildStatuses.of(observed.builds(), plan.build(), now),
-        release,
-        releases(observed, plan),
+        hasNoReleases ? null : release,
+        hasNoReleases ? List.of() : releases(observed, plan),
         pods == null ? 0 : LiveDeployment.orZero(pods.getReplicas()),
         pods == null ? 0 : LiveDeployment.readyPods(observed.deployment()),
         selector(observed),

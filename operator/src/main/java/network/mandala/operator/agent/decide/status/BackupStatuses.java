@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.agent.application.ExportSchedule;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
@@ -37,10 +38,15 @@ record BackupStatuses(Observed observed, Instant now) {
   private static final int MAX_MESSAGE = 2500;
 
   /**
-   * One owner's backups of one claim. Without any, {@code newest} is null, and so is {@code note}
-   * if the last run left none.
+   * One owner's backups of one claim, or the exports, which have no {@code volume}. Without any,
+   * {@code newest} is null, and so is {@code note} if the last run left none.
    */
-  private record Series(AgentClaim claim, BackupOwner owner, Instant newest, String note) {}
+  private record Series(
+      String name, String volume, BackupOwner owner, Instant newest, String note) {
+    Series(AgentClaim claim, BackupOwner owner, Instant newest, String note) {
+      this(claim.part().word(), claim.name(), owner, newest, note);
+    }
+  }
 
   List<BackupStatus> all() {
     var all = new ArrayList<BackupStatus>();
@@ -53,6 +59,7 @@ record BackupStatuses(Observed observed, Instant now) {
           .find(database.name())
           .ifPresent(claim -> all.addAll(List.of(ofTenant(claim, database), ofProvider(claim))));
     }
+    ExportSchedule.of(observed.agent()).map(this::ofExports).ifPresent(all::add);
     return all;
   }
 
@@ -128,6 +135,26 @@ record BackupStatuses(Observed observed, Instant now) {
             .formatted(observed.name(), engine));
   }
 
+  private BackupStatus ofExports(ExportSchedule exports) {
+    var series =
+        new Series(
+            "export",
+            null,
+            BackupOwner.TENANT,
+            newest(exports.newest().stream()).orElse(null),
+            shortened("The exports go to " + exports.url()));
+    if (ExportSchedule.rests(observed.agent())) {
+      return unscheduled(series, "The schedule rests while the agent is stopped.");
+    }
+    return scheduled(
+        series,
+        exports.everyHours() + "h",
+        last -> last.plus(exports.interval()).plus(BackupCronJob.LONGEST_RUN),
+        exports.failure() == null ? "" : "The last export failed: " + exports.failure(),
+        "Hint: Run 'mandala agent schedule-export %s' again, which exports at once or says why it cannot."
+            .formatted(observed.name()));
+  }
+
   private BackupStatus ofProvider(AgentClaim claim) {
     var series =
         new Series(
@@ -182,7 +209,7 @@ record BackupStatuses(Observed observed, Instant now) {
     var before =
         observed.status().backups().stream()
             .filter(it -> it.owner() == series.owner() && schedule.equals(it.schedule()))
-            .filter(it -> series.claim().name().equals(it.volume()))
+            .filter(it -> Objects.equals(series.volume(), it.volume()))
             .findFirst();
     var since =
         newest(before.map(BackupStatus::scheduledSince).map(Instant::parse).stream())
@@ -213,9 +240,9 @@ record BackupStatuses(Observed observed, Instant now) {
   private static BackupStatus status(
       Series series, BackupState state, String schedule, Instant since, String message) {
     return new BackupStatus(
-        series.claim().part().word(),
+        series.name(),
         series.owner(),
-        series.claim().name(),
+        series.volume(),
         state,
         text(series.newest()),
         schedule,

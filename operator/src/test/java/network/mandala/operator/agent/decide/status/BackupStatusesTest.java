@@ -2,6 +2,7 @@ package network.mandala.operator.agent.decide.status;
 
 import static network.mandala.operator.agent.AnAgent.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.agent.application.ExportSchedule;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.BackupOwner;
 import network.mandala.crds.agent.BackupState;
@@ -21,6 +23,7 @@ import network.mandala.crds.agent.BackupStatus;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.kubernetes.tenant.ConditionMessage;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.agent.decide.database.AgentDatabases;
@@ -228,6 +231,30 @@ class BackupStatusesTest {
         """
             .formatted(LABELS, JOB, status),
         Pod.class);
+  }
+
+  @Test
+  void exportsShowTheNewestAndTheLastFailureAndAreOverdueByTheirAge() {
+    var good =
+        new ExportSchedule("id", "https://s3.example.com/b", 2, 7, 0, null, null).succeeded(NOW);
+    var first = status(exporting("false", good), NOW);
+    var failed = good.failed("the bucket is full", hours(2));
+
+    assertThat(first.backups())
+        .extracting(BackupStatus::name, BackupStatus::newestAt, BackupStatus::state)
+        .containsExactly(tuple("export", NOW.toString(), BackupState.SCHEDULED));
+    var soon = status(exporting("false", failed).with(first), hours(6));
+    assertThat(soon.backups().getFirst().message()).contains("the bucket is full");
+    assertThat(overdue(soon)).isEmpty();
+    var late = status(exporting("false", failed).with(first), hours(7));
+    assertThat(overdue(late).orElseThrow().getMessage())
+        .contains(NOW.toString(), "the bucket is full", "schedule-export hello");
+    assertThat(overdue(status(exporting("true", failed).with(late), hours(8)))).isEmpty();
+  }
+
+  private static AnAgent exporting(String suspend, ExportSchedule schedule) {
+    return AnAgent.asking("{source: {image: a}, suspend: %s}".formatted(suspend))
+        .annotated(ResourceAnnotations.EXPORT_SCHEDULE, schedule.annotation());
   }
 
   private static Instant hours(int later) {

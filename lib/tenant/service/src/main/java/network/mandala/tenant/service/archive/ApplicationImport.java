@@ -53,19 +53,24 @@ public record ApplicationImport(
 
   /** The main agent gets this name. */
   public Result run(ApplicationArchive archive, String name) throws IOException {
+    return run(archive, name, new Creation.New(project.archives()));
+  }
+
+  Result run(ApplicationArchive archive, String name, Creation creation) throws IOException {
     var application = archive.application();
     var renaming = new Renaming(application, name, takenDomains(application.id()));
     var states =
         application.agents().stream()
             .map(renaming::apply)
-            .map(agent -> project.archives().check(agent.name(), application.id(), agent))
+            .map(agent -> creation.check(agent.name(), application.id(), agent))
             .toList();
     var notes = new ArrayList<>(renaming.notes());
     // The first start comes after all data is loaded, and its program may have written since.
     if (!states.contains(ImportState.STARTED)) {
       progress.accept("checking the archive");
       archive.verify();
-      create(archive, renaming);
+      create(archive, renaming, creation);
+      application.agents().forEach(agent -> creation.awaitStop(renaming.of(agent.name())));
       for (var agent : application.agents()) {
         notes.addAll(load(archive, agent, renaming.of(agent.name())));
       }
@@ -108,7 +113,7 @@ public record ApplicationImport(
         .collect(Collectors.toSet());
   }
 
-  private void create(ApplicationArchive archive, Renaming renaming) {
+  private void create(ApplicationArchive archive, Renaming renaming, Creation creation) {
     var answers = new HashMap<String, String>();
     var agents =
         archive.application().agents().stream()
@@ -127,7 +132,7 @@ public record ApplicationImport(
       progress.accept(
           "creating %s, stopped. If this breaks off, run the same command again"
               .formatted(agent.name()));
-      project.archives().create(agent.name(), archive.application().id(), agent);
+      creation.create(agent.name(), archive.application().id(), agent);
     }
   }
 

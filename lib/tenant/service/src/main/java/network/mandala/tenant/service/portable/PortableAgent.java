@@ -286,7 +286,7 @@ public record PortableAgent(Agent agent, List<Agent> application) {
     }
     for (var domain : spec.sharedDomains().keySet()) {
       notes.add(
-          "The archive does not share the domain %s. After an import, share it again with 'mandala domains share'."
+          "The archive does not share the domain %s. After an import, share it again with 'mandala domains share', unless it is shared there."
               .formatted(domain));
     }
     spec.env()

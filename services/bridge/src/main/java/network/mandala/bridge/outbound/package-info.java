@@ -1,0 +1,2 @@
+/** Calls to servers that callers name. */
+package network.mandala.bridge.outbound;

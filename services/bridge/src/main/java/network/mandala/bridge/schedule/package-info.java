@@ -1,0 +1,2 @@
+/** Exports applications to their tenants' buckets, on the schedules that owners have set. */
+package network.mandala.bridge.schedule;
