@@ -37,7 +37,7 @@ onlyIfRead:
 shards:
   - [data, day-two]
   - [builds, applications]
-  - [workloads, tenants, moving]
+  - [workloads, tenants]
   - [examples, contract, strangers, assistants]
   - [access, doctor]
   - [nodes, clone, lifecycle]
@@ -53,6 +53,7 @@ shards:
   - [commands, simulation, databases]
   - [console]
   - [gvisor, arm64]
+  - [moving]
 
 groups:
   - name: core
@@ -133,10 +134,13 @@ groups:
     images: ["postgres:18", "node:22-build", "mongo:8", "redis:8"]
 
   - name: moving
-    about: An application is exported, deleted, and imported into another project, with only a key
-    minutes: 8
+    about: An application is exported, deleted, and imported; and one moves to a server in a container under a writing client
+    minutes: 28
     sources: [cli/tenant, lib/base/kubernetes, lib/tenant, operator, services/bridge]
+    prepare: [tests/cluster/fill-cache.sh, mandala package]
     classes: [tests.e2e.MovingIT]
+    script: tests/release/test-move.sh
+    reads: [tests/release/**]
     cluster: installed
     images: ["postgres:18", "node:22-build"]
 

@@ -21,7 +21,7 @@ case ${1:-} in version | completion | server) find_cache "$home/lib" "" ;; *) fi
 [ "${1:-} ${2:-}" != "mesh run" ] || flags="$flags -Xmn16m"
 # Short commands start faster without the optimizing compiler, but only its code uses the processor's AES and SHA instructions.
 case "${1:-} ${2:-}" in
-  "demo "* | "model push" | "runner create" | "image push" | "agent push" | "agent exec" | "agent cp" | "database "??port | "backup "* | "install "* | "spore build" | "spore publish" | "mesh build" | "mesh publish" | "node "*)
+  "demo "* | "model push" | "runner create" | "image push" | "agent push" | "agent exec" | "agent cp" | "agent move" | "agent "??port | "database "??port | "backup "* | "install "* | "spore build" | "spore publish" | "mesh build" | "mesh publish" | "node "*)
     flags="$flags -XX:CompileThresholdScaling=5" ;; # they start sooner if code that runs only at the start is not compiled
   *) flags="$flags -XX:TieredStopAtLevel=1" ;;
 esac

@@ -26,11 +26,13 @@ agent() { echo "hello.$(project).$DOMAIN"; }
 readable_agent() { echo "hello.$(tenant project address shop -o json | jq -r .readable).$DOMAIN"; }
 
 # A tenant's own computer, which trusts Pebble and nobody else.
-tenant() {
+tenant_at() { # URL of a bridge, words...
   on_internet env -i HOME="$work/tenant" XDG_CONFIG_HOME="$work/tenant" PATH="$PATH" \
     JAVA_TOOL_OPTIONS="-Djdk.net.hosts.file=$work/tenant/hosts -Djavax.net.ssl.trustStore=$work/tenant/roots -Djavax.net.ssl.trustStorePassword=public" \
-    "$work/package/mandala" "$@" --remote "https://bridge.$DOMAIN"
+    "$work/package/mandala" "${@:2}" --remote "$1"
 }
+
+tenant() { tenant_at "https://bridge.$DOMAIN" "$@"; }
 
 visit() { on_internet curl -sS --max-time 10 --noproxy '*' --cacert "$work/roots.pem" --connect-to "::$MACHINE_IP:" "$@"; }
 

@@ -128,7 +128,7 @@ public final class ObjectAnnotations {
   public static final String DATA_ID = "mandala.network/data-id";
 
   /** The major version of its PostgreSQL data. */
-  @Key(on = "Claim", writers = "operator", readers = "operator", format = "number")
+  @Key(on = "Claim", writers = "operator", readers = "operator client", format = "number")
   public static final String DATABASE_VERSION = "mandala.network/database-version";
 
   /** Why it could not grow. */

@@ -193,6 +193,21 @@ public final class ResourceAnnotations {
   public static final String STARTED_PREFIX = "mandala.network/started-";
 
   /**
+   * How far the application's move has come. The words are the phase ({@code copying}, {@code
+   * stopped} or {@code moved}), the IDs of the move and of its last attempt, and the destination's
+   * project and URL.
+   */
+  @Key(on = "Agent", writers = "client", readers = "client", format = "text")
+  public static final String MOVE = "mandala.network/move";
+
+  /**
+   * A move has stopped the agent, so it counts as suspended whatever its spec says. The value is
+   * what it was before, {@code running} or {@code suspended}, a space, and the destination's URL.
+   */
+  @Key(on = "Agent", writers = "client", readers = "operator client", format = "text")
+  public static final String STOPPED_BY_MOVE = "mandala.network/stopped-by-move";
+
+  /**
    * It asks for a one-off pod. The key ends in the request's ID. The value is {@code release},
    * {@code volume} or an engine, a space, and the epoch second at which the request expires.
    */

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -338,6 +339,9 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
             .withLabels(Labels.ofProject(name))
             .endMetadata()
             .addToData(ProjectCopy.PROJECT, ProjectCopy.of(project, status).toString());
+    copy.addToData(
+        ProjectCopy.POSTGRES_VERSIONS,
+        String.join(" ", new TreeSet<>(settings.config().images().postgres().keySet())));
     var tee = settings.config().tee().runtimeClassName();
     if (!tee.isEmpty() && tee.equals(project.getSpec().isolation().runtimeClassName())) {
       copy.addToData(ProjectCopy.CONFIDENTIAL, "true");

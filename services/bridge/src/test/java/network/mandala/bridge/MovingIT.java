@@ -1,6 +1,8 @@
 package network.mandala.bridge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -32,6 +34,7 @@ import network.mandala.accounting.money.Network;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.agent.application.Applications;
 import network.mandala.agent.application.ImportRecord;
+import network.mandala.agent.application.MoveStop;
 import network.mandala.agent.spec.GeneratedSecret;
 import network.mandala.bridge.testing.LocalPods;
 import network.mandala.bridge.testing.RunningBridge;
@@ -60,6 +63,7 @@ import network.mandala.registry.Reference;
 import network.mandala.tenant.api.BearerToken;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.archive.ArchivedAgent;
+import network.mandala.tenant.api.archive.MoveRecord;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.api.request.Engine;
@@ -72,10 +76,15 @@ import network.mandala.tenant.client.TokenConnection;
 import network.mandala.tenant.service.archive.ApplicationArchive;
 import network.mandala.tenant.service.archive.ApplicationExport;
 import network.mandala.tenant.service.archive.ApplicationImport;
+import network.mandala.tenant.service.archive.ApplicationMove;
 import network.mandala.tenant.service.archive.ArchiveWriter;
+import network.mandala.tenant.service.archive.DataPods;
+import network.mandala.tenant.service.archive.MoveWaits;
 import network.mandala.tenant.service.archive.PodData;
 import network.mandala.tenant.service.archive.Promotion;
+import network.mandala.tenant.service.progress.Progress;
 import network.mandala.tenant.service.progress.Waiting;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -83,6 +92,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An application leaves one project and registry for another, with only a key. No operator runs.
@@ -114,7 +124,7 @@ class MovingIT {
             new SignedClient(
                 BridgeUrl.parse(bridge.url()), WalletKey.parse("91".repeat(32)), null));
     origin = new Place(ORIGIN);
-    createShop(5 << 20);
+    image = createShop(origin, 5 << 20);
     file = folder.resolve("shop.tar.age");
     try (var out = Files.newOutputStream(file)) {
       new ApplicationExport(origin.api, origin.pods, _ -> {})
@@ -434,7 +444,124 @@ class MovingIT {
     assertThat(out.toString(UTF_8)).isEqualTo(shell(folder, "seq 60000"));
   }
 
-  private static void createShop(int layerBytes) throws IOException {
+  @Test
+  void aMoveArrivesWithEveryWriteAndNothingStartsItsOriginalAgain() throws IOException {
+    var move = new Move();
+    move.command().finish();
+
+    move.assertMoved();
+    assertThat(move.to.loaded).containsExactly("shop redis export rows");
+    assertThat(move.to.pods.value(new GeneratedSecret("shop", "SEAL").key())).isEqualTo("sealed");
+    assertThat(
+            List.<ThrowingCallable>of(
+                () -> move.from.api.agents().resume("shop"),
+                () -> move.from.api.agents().resume("shop-worker"),
+                () -> move.from.api.pushes().prepare("shop"),
+                () -> move.from.api.oneOffs().hold("shop", "0123abcd", null)))
+        .allSatisfy(call -> assertThatThrownBy(call).hasMessageContaining("for its move to"));
+    assertThatThrownBy(move.command()::undo).hasMessageContaining("newer data");
+
+    move.to.api.agents().delete("shop");
+    move.command().undo();
+    move.assertUndone();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4, 5, 6})
+  void aMoveThatIsCutOffIsFinishedByTheSameCommand(int changes) throws IOException {
+    var move = new Move();
+    move.cutOff(changes);
+
+    move.command().finish();
+
+    move.assertMoved();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4, 5})
+  void aMoveThatIsCutOffBeforeItsStartIsUndone(int changes) throws IOException {
+    var move = new Move();
+    move.cutOff(changes);
+
+    move.command().undo();
+
+    move.assertUndone();
+  }
+
+  @Test
+  void aDumpThatFailsAfterAWellFormedPartLetsTheOriginRunAgain() throws IOException {
+    var move = new Move();
+    move.dumps =
+        new DataPods() {
+          @Override
+          public Shell volume(String agent) {
+            return move.from.pods.volume(agent);
+          }
+
+          @Override
+          public Shell database(String agent, Engine engine) {
+            return new LocalPods.Local(
+                Map.of("DATABASE_TOOLS", "echo half | gzip; echo 'it went away' >&2; exit 3"));
+          }
+        };
+
+    assertThatThrownBy(move.command()::finish).hasMessageContaining("it went away");
+
+    assertThat(move.from.api.agents().get("shop").getSpec().suspend()).isFalse();
+    assertThat(move.to.api.agents().list()).allMatch(ImportRecord::isLoading);
+  }
+
+  @Test
+  void aMoveThatAnotherCommandHasTakenOverStartsNothing() throws IOException {
+    var move = new Move();
+    move.beforeLoad =
+        () -> {
+          var record = MoveRecord.of(move.from.api.agents().get("shop")).orElseThrow();
+          move.from.api.moves().advance("shop", record, record.in(MoveRecord.Phase.COPYING));
+          var other =
+              new MoveRecord(
+                  record.phase(), record.id(), "0".repeat(32), record.project(), record.url());
+          move.from.api.moves().advance("shop", record.in(MoveRecord.Phase.COPYING), other);
+        };
+
+    assertThatThrownBy(move.command()::finish)
+        .hasMessageContaining("another command has taken over");
+
+    assertThat(move.to.api.agents().list()).allMatch(ImportRecord::isLoading);
+  }
+
+  @Test
+  void aPodThatStillEndsHoldsTheCommitBack() throws IOException {
+    var move = new Move();
+    move.from.create("{apiVersion: v1, kind: ServiceAccount, metadata: {name: default}}");
+    move.from.create(
+        "{apiVersion: v1, kind: Pod, spec: {containers: [{name: a, image: a}]}, metadata: {name: slow, finalizers: [example.com/slow], labels: {%s: shop-worker, %s: agent}}}"
+            .formatted(LabelKeys.AGENT, LabelKeys.COMPONENT));
+    API.client().pods().inNamespace(move.from.namespace).withName("slow").delete();
+
+    assertThatThrownBy(move.command()::finish).hasMessageContaining("pod slow");
+
+    assertThat(move.to.loaded).isEmpty();
+  }
+
+  @Test
+  void aMoveFindsALackOfQuotaOrAnAgentThatStaysBehindBeforeAnyWrite() throws IOException {
+    var move = new Move();
+    move.from.running("report", "{source: {image: a}, dependsOn: [shop]}", "image: a", "");
+    assertThatThrownBy(move.command()::finish).hasMessageContaining("mandala agent suspend report");
+
+    move.from.api.agents().suspend("report");
+    FieldManager.BRIDGE.merge(
+        API.client().resources(Project.class).withName(move.to.api.name()),
+        fields("spec: {quota: {pods: 2}}"));
+    assertThatThrownBy(move.command()::finish).hasMessageContaining("needs 4 pods");
+
+    assertThat(move.to.api.agents().list()).isEmpty();
+    assertThat(MoveRecord.of(move.from.api.agents().get("shop"))).isEmpty();
+  }
+
+  /** Returns the digest of its worker's image. */
+  private static Digest createShop(Place origin, int layerBytes) throws IOException {
     var source = new Tarball().file("./index.js", "require('http')").gzipped();
     var blob =
         new Blob(
@@ -461,7 +588,7 @@ class MovingIT {
         artifact);
     origin.merge("shop", "spec: {domains: [shop.example.com]}");
     var tagged = ORIGIN.reference("mandala/worker:1");
-    image = pushImage(tagged, layerBytes);
+    var image = pushImage(tagged, layerBytes);
     origin.running(
         "shop-worker",
         """
@@ -489,6 +616,7 @@ class MovingIT {
         truncate -s 3M sparse && printf end >>sparse && touch "$(printf 'a \\377 %0120d' 1)"
         [ "$(id -u)" != 0 ] || chown -R 911:912 private
         """);
+    return image;
   }
 
   private static Digest pushImage(Reference target, int layerBytes) {
@@ -523,6 +651,115 @@ class MovingIT {
 
   private static Map<String, Object> fields(String yaml) {
     return Serialization.unmarshal("---\n" + yaml, new TypeReference<Map<String, Object>>() {});
+  }
+
+  /** A running application between two projects, and the commands that move it. */
+  private static final class Move {
+    private final Place from = new Place(ORIGIN);
+    private final Place to = new Place(DESTINATION);
+    private final Path log = from.pods.volumes().resolve("shop/log");
+
+    /** The client dies after this many of: record, two creations, stop, commit, and two starts. */
+    private int changesLeft = Integer.MAX_VALUE;
+
+    private DataPods dumps = from.pods;
+    private Runnable beforeLoad = () -> {};
+
+    Move() throws IOException {
+      createShop(from, 1);
+    }
+
+    private void cutOff(int changes) {
+      changesLeft = changes;
+      assertThatThrownBy(command()::finish).hasMessageContaining("the client died");
+      changesLeft = Integer.MAX_VALUE;
+    }
+
+    private void assertMoved() throws IOException {
+      assertThat(shell(to.pods.volumes().resolve("shop"), LISTING))
+          .isEqualTo(shell(from.pods.volumes().resolve("shop"), LISTING))
+          .contains("./log f");
+      assertThat(to.api.agents().list())
+          .noneMatch(ImportRecord::isLoading)
+          .map(agent -> agent.getSpec().suspend())
+          .containsExactly(false, true);
+      assertThat(from.api.agents().list()).allMatch(agent -> agent.getSpec().suspend());
+    }
+
+    private void assertUndone() {
+      assertThat(to.api.agents().list()).isEmpty();
+      assertThat(from.api.agents().list())
+          .allMatch(agent -> MoveRecord.of(agent).isEmpty() && MoveStop.of(agent).isEmpty())
+          .map(agent -> agent.getSpec().suspend())
+          .containsExactly(false, true);
+    }
+
+    private ApplicationMove command() {
+      return new ApplicationMove(
+          new ApplicationExport(
+              watched(from),
+              dumps,
+              line -> {
+                if (line.startsWith("copying redis")) {
+                  beforeLoad.run();
+                }
+              }),
+          new ApplicationImport(watched(to), to.pods, to, _ -> {}),
+          bridge.url(),
+          "shop",
+          MoveRecord.of(from.api.agents().get("shop")).orElse(null),
+          new MoveWaits() {
+            @Override
+            public void until(Supplier<Progress> progress) {
+              report(from, "Ready", "False", "Suspended");
+              report(to, "RolledOut", "Unknown", "Releasing");
+              if (progress.get() instanceof Progress.Underway(var line)) {
+                throw new IllegalStateException(line);
+              }
+            }
+
+            @Override
+            public void prepareLoad(String agent, Engine engine) {}
+          },
+          _ -> {});
+    }
+
+    /** Before each call, the program writes if it may, and the two sides must not both run. */
+    private ProjectApi watched(Place place) {
+      return new ProjectApi(
+          place.api.api(),
+          place.api.name(),
+          (endpoint, _) -> {
+            if (changesLeft == 0) {
+              throw new CancellationException("the client died");
+            }
+            if (endpoint.name().matches("agent.move|agent.import|import.start")) {
+              changesLeft--;
+            }
+            var agents = API.client().resources(Agent.class);
+            if (!agents.inNamespace(from.namespace).withName("shop").get().getSpec().suspend()) {
+              assertThat(agents.inNamespace(to.namespace).list().getItems())
+                  .allMatch(ImportRecord::isLoading);
+              try {
+                Files.writeString(log, "written\n", CREATE, APPEND);
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            }
+          });
+    }
+
+    /** In the operator's place. */
+    private void report(Place place, String type, String status, String reason) {
+      var agents = API.client().resources(Agent.class).inNamespace(place.namespace);
+      for (var agent : agents.list().getItems()) {
+        Place.status(
+            agents.withName(agent.getMetadata().getName()),
+            fields(
+                "status: {observedGeneration: %d, conditions: [{type: %s, status: '%s', reason: %s, message: '', lastTransitionTime: '2026-01-01T00:00:00Z'}]}"
+                    .formatted(agent.getMetadata().getGeneration(), type, status, reason)));
+      }
+    }
   }
 
   /** A ready project with a registry, and the client's part of an import there. */

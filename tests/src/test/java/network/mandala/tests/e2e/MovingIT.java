@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With only a key, an application is exported, deleted, and imported into another's project. */
+/**
+ * With only a key, an application is exported, deleted, imported into another's project, and moved.
+ */
 @Order(TestCluster.LONG_RUNNING)
 class MovingIT {
   /** It tells its note as it decrypts it, and the hash, owner and mode of each file. */
@@ -85,6 +87,28 @@ class MovingIT {
 
       assertThat(Web.awaitWords(imported.at("/agents/0/status/url").asText(), "ordered"))
           .isEqualTo(before);
+
+      // tests/release/test-move.sh has a second installation, but none with PostgreSQL.
+      var id =
+          CommandLine.mandala(
+                  "project",
+                  "create",
+                  "next",
+                  "--output=json",
+                  other.options().getFirst(),
+                  other.options().getLast())
+              .json()
+              .at("/metadata/name")
+              .asText();
+      try (var next = new Tenant(Tenant.Way.KEY, id, other.options())) {
+        next.awaitWelcomeCredit();
+        var moved =
+            other.run("agent move store --output=json --to", Tenant.BRIDGE, "--to-project", id);
+
+        assertThat(Web.awaitWords(moved.json().at("/agents/0/status/url").asText(), "ordered"))
+            .isEqualTo(before);
+        assertThat(other.run("agent resume store").failed()).contains("for its move to");
+      }
     }
   }
 

@@ -50,6 +50,7 @@ import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.api.Endpoint;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.archive.ImportState;
+import network.mandala.tenant.api.archive.MoveRecord;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.Blob;
@@ -258,6 +259,7 @@ class TenantContractIT {
         .store(blob, () -> new ByteArrayInputStream(source), Map.of());
     var copy = new Renaming(application, "copy", Set.of()).apply(side);
     assertThat(archives.check("copy", application.id(), copy)).isEqualTo(ImportState.ABSENT);
+    archives.checkRoom(List.of(copy));
     archives.create("copy", application.id(), copy);
     try (var pod = HeldPod.ofVolume(project, "copy")) {
       var _ = pod.await(CONSOLE, TIMEOUT);
@@ -277,6 +279,10 @@ class TenantContractIT {
     var newer = "b".repeat(32);
     assertThat(project.replacements().check("copy", newer, copy)).isEqualTo(ImportState.ABSENT);
     project.replacements().replace("copy", newer, copy);
+    var id = "a".repeat(32);
+    var move = new MoveRecord(MoveRecord.Phase.COPYING, id, id, "other", "https://example.org");
+    project.moves().advance("copy", null, move);
+    assertThat(project.moves().writers("copy")).containsExactly("agent copy");
     project.agents().delete("copy");
     TestCluster.await().until(() -> project.agents().list().size() == 2);
   }

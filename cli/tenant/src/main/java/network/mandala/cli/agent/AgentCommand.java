@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
       ExportCommand.class,
       ScheduleExportCommand.class,
       ImportCommand.class,
+      MoveCommand.class,
       MetricsCommand.class,
       StatusCommand.class,
       ReleasesCommand.class,

@@ -129,7 +129,7 @@ final class ImportCommand implements Runnable {
         + (agent.getSpec().suspend() ? ", and suspended as it was" : url == null ? "" : ": " + url);
   }
 
-  private record Steps(
+  record Steps(
       ProjectApi project, Console console, TimeoutOption timeout, Map<String, String> given)
       implements ApplicationImport.Steps {
     /** The archive chooses the name, so the environment is never searched for it. */
@@ -141,7 +141,7 @@ final class ImportCommand implements Runnable {
       var value = given.containsKey(name) ? given.get(name) : SecretValues.ask(prompt);
       if (value == null || value.isEmpty()) {
         throw new Failure(
-            "the archive lacks the hidden secret %s: add --secret %s".formatted(prompt, shown));
+            "the hidden secret %s is not copied: add --secret %s".formatted(prompt, shown));
       }
       return value;
     }

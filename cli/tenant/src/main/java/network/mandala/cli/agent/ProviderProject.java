@@ -8,12 +8,12 @@ import network.mandala.identity.HexId;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 
-/** The project that a push needs at a provider where a person may be new. */
+/** The project that a push or a move needs at a provider where a person may be new. */
 final class ProviderProject {
   private ProviderProject() {}
 
-  /** Finds or creates it, and fails with how to top up if it has no funds. */
-  static void prepare(Target at, String name, Duration timeout, Console console) {
+  /** Finds or creates it, and fails with how to top up if it has no funds. Returns its ID. */
+  static String prepare(Target at, String name, Duration timeout, Console console) {
     var project =
         HexId.isValid(name)
             ? at.project(name).projects().get()
@@ -24,9 +24,10 @@ final class ProviderProject {
       throw new Failure(
           ("project %s has %d satoshis there. Top it up with a BSV wallet that holds your key"
                   + " (POST %s/api/v1/project/%s/pay, as 'cars project topup' does), or ask the"
-                  + " provider to run 'mandala ledger credit %s AMOUNT'. Then push again")
+                  + " provider to run 'mandala ledger credit %s AMOUNT'. Then try again")
               .formatted(name, balanceSatoshis, at.url(), id, id));
     }
     console.progress("project %s (%s) has %d satoshis".formatted(name, id, balanceSatoshis));
+    return id;
   }
 }

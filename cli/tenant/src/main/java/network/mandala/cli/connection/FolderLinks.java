@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.file.ConfigFile;
 import network.mandala.text.ShellWords;
@@ -95,6 +97,11 @@ public record FolderLinks(Path config) {
 
   /** Forgets copies in all folders, and returns the folders that had any of them. */
   public List<String> forget(Predicate<Copy> isGone) {
+    return replace(isGone, _ -> List.of());
+  }
+
+  /** The same, with others in their place. */
+  public List<String> replace(Predicate<Copy> isGone, Function<Copy, List<Copy>> successors) {
     synchronized (FolderLinks.class) {
       var before = read();
       var folders = new TreeMap<>(before);
@@ -103,7 +110,10 @@ public record FolderLinks(Path config) {
               new Link(
                   link.project,
                   link.agent,
-                  link.copies.stream().filter(isGone.negate()).toList(),
+                  link.copies.stream()
+                      .flatMap(
+                          it -> isGone.test(it) ? successors.apply(it).stream() : Stream.of(it))
+                      .toList(),
                   link.origin));
       var changed =
           folders.keySet().stream().filter(it -> !folders.get(it).equals(before.get(it))).toList();

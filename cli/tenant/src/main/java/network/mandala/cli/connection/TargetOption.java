@@ -6,6 +6,7 @@ import java.util.function.Function;
 import network.mandala.cli.remote.ProviderLogin;
 import network.mandala.cli.remote.RemoteOption;
 import network.mandala.cluster.KubeconfigContext;
+import network.mandala.tenant.client.BridgeUrl;
 import network.mandala.terminal.Failure;
 import picocli.CommandLine.Mixin;
 
@@ -65,6 +66,11 @@ public final class TargetOption {
   /** A bridge that a file names, and where the person has logged in. The caller closes it. */
   public Target openKnown(String url) {
     return new Target.Remote(remote.openKnown(url));
+  }
+
+  /** A second bridge that the person names. The caller closes it. */
+  public Target openNamed(String url) {
+    return new Target.Remote(remote.open(BridgeUrl.parse(url)));
   }
 
   public ProviderLogin providerLogin() {

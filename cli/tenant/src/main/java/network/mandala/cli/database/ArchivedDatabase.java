@@ -26,16 +26,23 @@ public record ArchivedDatabase(
             timeout.duration());
   }
 
+  /** Waits for its server, and for the volume that takes a dump. */
+  public void prepareLoad() {
+    awaitReady();
+    requests().prepareImport();
+  }
+
+  private DatabaseRequests requests() {
+    return new DatabaseRequests(project, DatabaseReference.of(agent, engine, timeout), console);
+  }
+
   /** Replaces its data. Returns notes. */
   public List<String> load(Supplier<InputStream> dump) {
-    awaitReady();
-    var requests =
-        new DatabaseRequests(project, DatabaseReference.of(agent, engine, timeout), console);
-    requests.prepareImport();
+    prepareLoad();
     try {
       // Its progress is only advice on undoing, and this database was empty.
       return new DatabaseImport(
-              new ImportRequests(requests, dump::get, true),
+              new ImportRequests(requests(), dump::get, true),
               "the dump of %s of %s".formatted(engine.word(), agent),
               "mandala database restore %s %s --from ".formatted(agent, engine.word()),
               _ -> {})

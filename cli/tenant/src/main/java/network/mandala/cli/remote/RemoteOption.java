@@ -112,7 +112,8 @@ public final class RemoteOption {
     return Logins.ofThisPerson().current().map(this::open);
   }
 
-  private BridgeClient open(BridgeUrl node) {
+  /** With a key, never with MANDALA_TOKEN. */
+  public BridgeClient open(BridgeUrl node) {
     return open(node, keyFile, Logins.ofThisPerson());
   }
 

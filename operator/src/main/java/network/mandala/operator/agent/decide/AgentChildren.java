@@ -26,6 +26,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.agent.application.ImportRecord;
+import network.mandala.agent.application.MoveStop;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.metadata.LabelKeys;
@@ -353,7 +354,9 @@ public record AgentChildren(Observed observed, Instant now, RandomGenerator rand
   private List<Job> oneOffs(AgentPlan plan, ProjectGate.Open project, Target target) {
     var jobs = new ArrayList<Job>();
     for (var request : OneOff.active(observed.agent(), now)) {
-      if (request.target().equals(OneOff.RELEASE) && target != null) {
+      if (request.target().equals(OneOff.RELEASE)
+          && target != null
+          && MoveStop.of(observed.agent()).isEmpty()) {
         var job = OneOffJob.ofRelease(pod(observed, project, target), request);
         if (plan instanceof AgentPlan.Suspend) {
           NetworkWait.skipDatabases(job.getSpec().getTemplate().getSpec());

@@ -128,6 +128,24 @@ class ImportTest {
   }
 
   @Test
+  void anAgentThatAMoveHasStoppedRunsNoProgramWhateverItsSpecSays() {
+    var agent = AnAgent.asking(STORED.formatted("databases: {redis: {}}")).with(claim());
+    agent.running(agent.target("a"), 1, 1);
+    held(agent, NOW.plusSeconds(60));
+    var copying = children(agent).stream().filter(Job.class::isInstance).toList();
+
+    agent
+        .annotated(ResourceAnnotations.STOPPED_BY_MOVE, "running https://bridge.example.org")
+        .annotated(
+            OneOff.annotation("4567abcd"),
+            new OneOff("4567abcd", OneOff.RELEASE, NOW.plusSeconds(60)).value());
+
+    assertThat(plan(agent)).isInstanceOf(AgentPlan.Suspend.class);
+    assertThat(children(agent)).filteredOn(Job.class::isInstance).hasSize(1).isEqualTo(copying);
+    assertThat(servers(agent)).containsExactly(1);
+  }
+
+  @Test
   void thePodOfAnExportHasNoHiddenSecretUnderAnyName() {
     var agent =
         AnAgent.asking(

@@ -37,6 +37,7 @@ public record LocalPods(KubernetesClient client, String namespace, Path volumes)
         .flatMap(it -> it.secrets().stream())
         .forEach(hidden -> keys.remove(hidden.name()));
     var variables = new HashMap<>(Map.of(VolumeTools.FOLDER, volumes.resolve(name).toString()));
+    variables.put("TMPDIR", volumes.toString());
     keys.forEach(
         (variable, key) -> variables.put(VolumeTools.SECRET_PREFIX + variable, value(key)));
     volumes.resolve(name).toFile().mkdirs();

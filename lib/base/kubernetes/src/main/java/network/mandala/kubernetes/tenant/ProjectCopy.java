@@ -24,6 +24,9 @@ public final class ProjectCopy {
   /** It is present if the project's pods are charged as confidential VMs. */
   public static final String CONFIDENTIAL = "confidential";
 
+  /** The major versions of PostgreSQL that the provider has, with spaces between them. */
+  public static final String POSTGRES_VERSIONS = "postgresVersions";
+
   private ProjectCopy() {}
 
   /** Empty while there is none. */

@@ -1,5 +1,6 @@
 package network.mandala.tenant.api;
 
+import java.util.List;
 import network.mandala.tenant.api.archive.ArchivedAgent;
 import network.mandala.tenant.api.archive.ArchivedApplication;
 import network.mandala.tenant.api.archive.ImportState;
@@ -34,6 +35,15 @@ public interface Archives {
       summary =
           "Shows how far an archive's agent has come here, or why agent.import would refuse it.")
   ImportState check(String agent, String archive, ArchivedAgent content);
+
+  @Operation(
+      name = "import.check-room",
+      role = TenantRole.ADMIN,
+      effect = Effect.READS,
+      forAssistants = false,
+      summary =
+          "Fails unless the project has the funds, the quota and the database versions for all of these agents.")
+  void checkRoom(List<ArchivedAgent> agents);
 
   @Operation(
       name = "agent.import",

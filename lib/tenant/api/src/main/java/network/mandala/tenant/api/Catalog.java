@@ -16,6 +16,7 @@ public final class Catalog {
               Replacements.class,
               ExportSchedules.class,
               Pushes.class,
+              Moves.class,
               Deploys.class,
               Templates.class,
               Models.class,

@@ -46,6 +46,10 @@ public record ProjectApi(TenantApi api, String name, BiConsumer<Endpoint, Object
     return group(Pushes.class);
   }
 
+  public Moves moves() {
+    return group(Moves.class);
+  }
+
   public Deploys deploys() {
     return group(Deploys.class);
   }

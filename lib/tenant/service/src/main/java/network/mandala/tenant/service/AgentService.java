@@ -36,6 +36,7 @@ import network.mandala.tenant.service.application.ApplicationRollback;
 import network.mandala.tenant.service.data.AccessFields;
 import network.mandala.tenant.service.data.AgentWriter;
 import network.mandala.tenant.service.data.DataGuard;
+import network.mandala.tenant.service.data.MoveGuard;
 import network.mandala.tenant.service.exec.PodSession;
 import network.mandala.tenant.service.inspection.Inspector;
 import network.mandala.tenant.service.inspection.UnusedDatabases;
@@ -250,6 +251,7 @@ record AgentService(Scope scope) implements Agents {
   @Override
   public AgentChange resume(String name) {
     var agent = get(name);
+    MoveGuard.requireNotMoved(agent);
     var fields = Json.object().put("suspend", false);
     if (Objects.equals(agent.getSpec().scaling().replicas(), 0)) {
       fields.putObject("scaling").putNull("replicas");

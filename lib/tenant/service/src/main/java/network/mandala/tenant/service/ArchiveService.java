@@ -2,14 +2,19 @@ package network.mandala.tenant.service;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.accounting.price.PriceList;
 import network.mandala.agent.application.Applications;
 import network.mandala.agent.application.ImportRecord;
 import network.mandala.agent.volume.AgentClaim;
@@ -17,10 +22,14 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.metadata.ResourceAnnotations;
+import network.mandala.crds.project.Balance;
+import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.http.Json;
 import network.mandala.identity.HexId;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.tenant.OneOff;
+import network.mandala.kubernetes.tenant.ProjectCopy;
 import network.mandala.kubernetes.tenant.UserNamespace;
 import network.mandala.tenant.api.Archives;
 import network.mandala.tenant.api.archive.ArchivedAgent;
@@ -33,6 +42,7 @@ import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.service.data.AgentWriter;
 import network.mandala.tenant.service.portable.ImportedAgent;
 import network.mandala.tenant.service.portable.PortableAgent;
+import network.mandala.tenant.service.portable.ProjectRoom;
 
 /** Describes an application for its export, and writes the Agents of an import. */
 record ArchiveService(Scope scope) implements Archives {
@@ -135,6 +145,33 @@ record ArchiveService(Scope scope) implements Archives {
     }
   }
 
+  @Override
+  public void checkRoom(List<ArchivedAgent> agents) {
+    var project = scope.readProject();
+    var room =
+        new ProjectRoom(
+            scope.project(),
+            Optional.ofNullable(project.getStatus())
+                .map(ProjectStatus::balance)
+                .map(Balance::satoshis)
+                .orElse(null),
+            scope.priceList().orElseGet(() -> new PriceList(1, Instant.EPOCH, Map.of())),
+            project.getSpec().quota(),
+            scope.list(Pod.class),
+            AgentClaim.load(scope.client(), scope.namespace()),
+            ProjectCopy.find(scope.client(), scope.project(), ProjectCopy.POSTGRES_VERSIONS)
+                .stream()
+                .flatMap(Pattern.compile(" ")::splitAsStream)
+                .map(Integer::valueOf)
+                .sorted()
+                .toList());
+    try {
+      room.require(agents);
+    } catch (IllegalArgumentException e) {
+      throw new TenantError(ErrorCode.INVALID, "a spec is not valid: see import.check", e);
+    }
+  }
+
   private static ImportState stateOf(Agent agent, String archive) {
     var name = agent.getMetadata().getName();
     if (agent.isMarkedForDeletion()) {
@@ -142,7 +179,7 @@ record ArchiveService(Scope scope) implements Archives {
     }
     if (ImportRecord.of(agent).filter(record -> record.archive().equals(archive)).isEmpty()) {
       throw conflict(
-          "agent %1$s exists, and an import replaces nothing: choose another name with --name, or run 'mandala agent delete %1$s'",
+          "agent %1$s exists, and is not replaced: choose another project, import with --name, or run 'mandala agent delete %1$s'",
           name);
     }
     return ImportRecord.isLoading(agent) ? ImportState.LOADING : ImportState.STARTED;
@@ -154,7 +191,7 @@ record ArchiveService(Scope scope) implements Archives {
       if (name.equals(claim.agent())
           && (!claim.isRemoved() || claim.annotation(ObjectAnnotations.RETAIN).isPresent())) {
         throw conflict(
-            "the volume %s of an earlier agent %s is kept, and an import replaces nothing: choose another name with --name, or see 'mandala data list'",
+            "the volume %s of an earlier agent %s is kept, and is not replaced: choose another project, import with --name, or see 'mandala data list'",
             claim.name(), name);
       }
     }
@@ -203,6 +240,8 @@ record ArchiveService(Scope scope) implements Archives {
     var agent = scope.agent(name);
     if (stateOf(agent, archive) == ImportState.LOADING) {
       var annotations = Json.object().putNull(ResourceAnnotations.IMPORTING);
+      // Another command that still loads it must lose its pods.
+      OneOff.of(agent).forEach(request -> annotations.putNull(OneOff.annotation(request.id())));
       agent =
           scope
               .manager()

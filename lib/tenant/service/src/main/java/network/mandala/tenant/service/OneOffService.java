@@ -16,6 +16,7 @@ import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.api.view.OneOffPod;
+import network.mandala.tenant.service.data.MoveGuard;
 
 /** Asks the operator for one-off pods: tenants may create none themselves. */
 record OneOffService(Scope scope) implements OneOffs {
@@ -25,6 +26,9 @@ record OneOffService(Scope scope) implements OneOffs {
   public void hold(String name, String id, Engine engine) {
     var agent =
         engine == null ? scope.agent(name) : new DatabaseService(scope).reachable(name, engine);
+    if (engine == null) {
+      MoveGuard.requireNotMoved(agent);
+    }
     if (engine == null && (agent.getStatus() == null || agent.getStatus().releases().isEmpty())) {
       throw conflict(
           "agent %1$s has no release yet: see 'mandala agent status %1$s'".formatted(name));

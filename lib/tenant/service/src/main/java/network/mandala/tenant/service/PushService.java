@@ -38,6 +38,7 @@ import network.mandala.tenant.service.data.AccessFields;
 import network.mandala.tenant.service.data.AgentUpdate;
 import network.mandala.tenant.service.data.DataGuard;
 import network.mandala.tenant.service.data.EgressFields;
+import network.mandala.tenant.service.data.MoveGuard;
 import network.mandala.tenant.service.push.PlannedSpec;
 import network.mandala.tenant.service.push.PushedAgent;
 import network.mandala.tenant.service.push.RememberedOptions;
@@ -52,7 +53,9 @@ record PushService(Scope scope) implements Pushes {
   public ProgramChoice prepare(String agent) {
     scope.installation().requireFunds(scope.project());
     scope.requireReady();
-    return RememberedOptions.of(scope.resource(Agent.class, agent).get()).program();
+    var before = scope.resource(Agent.class, agent).get();
+    MoveGuard.requireNotMoved(before);
+    return RememberedOptions.of(before).program();
   }
 
   @Override

@@ -12,6 +12,7 @@ import network.mandala.tenant.api.archive.ArchivedAgent;
 import network.mandala.tenant.api.archive.ImportState;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.service.data.MoveGuard;
 import network.mandala.tenant.service.portable.ImportedAgent;
 import network.mandala.tenant.service.portable.Standby;
 
@@ -20,6 +21,7 @@ record ReplacementService(Scope scope) implements Replacements {
   @Override
   public ImportState check(String name, String archive, ArchivedAgent content) {
     var existing = scope.resource(Agent.class, name).get();
+    MoveGuard.requireNotMoved(existing);
     if (!isOfAnother(existing, archive)) {
       return new ArchiveService(scope).check(name, archive, content);
     }

@@ -77,6 +77,7 @@ public record TenantService(
                 PushService::new,
                 DeployService::new,
                 ModelService::new,
+                MoveService::new,
                 HistoryService::new,
                 VariableService::new,
                 SettingService::new,

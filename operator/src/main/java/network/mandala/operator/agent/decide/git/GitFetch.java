@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import network.mandala.agent.application.MoveStop;
 import network.mandala.agent.application.NamedVolume;
 import network.mandala.agent.spec.PlannedFields;
 import network.mandala.crds.agent.Agent;
@@ -44,6 +45,7 @@ public record GitFetch(ObservedGit observed, ObjectNode request) {
   public static Optional<GitFetch> due(ObservedGit observed, Instant now) {
     if (observed.spec().source().git() == null
         || observed.spec().suspend()
+        || MoveStop.of(observed.agent()).isPresent()
         // The planner must see the variables that the last plan has made.
         || ReplacedAgent.droppedPlan(observed.agent()).isPresent()
         || !(observed.project() instanceof ProjectGate.Open project)

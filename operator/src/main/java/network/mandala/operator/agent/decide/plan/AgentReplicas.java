@@ -2,6 +2,7 @@ package network.mandala.operator.agent.decide.plan;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.OptionalInt;
+import network.mandala.agent.application.MoveStop;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentType;
 import network.mandala.operator.agent.decide.database.AgentDatabases;
@@ -30,10 +31,12 @@ public final class AgentReplicas {
     return isAutoscaled(observed, content) || fixed(observed, content) > 1;
   }
 
-  /** Whether the tenant has suspended the agent. */
+  /** Whether the tenant has suspended or moved the agent. */
   static boolean isSuspended(ObservedAgent observed) {
     var replicas = observed.spec().scaling().replicas();
-    return observed.spec().suspend() || (replicas != null && replicas == 0);
+    return observed.spec().suspend()
+        || (replicas != null && replicas == 0)
+        || MoveStop.of(observed.agent()).isPresent();
   }
 
   /**

@@ -1,6 +1,7 @@
 package network.mandala.operator.agent.decide.plan;
 
 import java.util.Optional;
+import network.mandala.agent.application.MoveStop;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.operator.agent.decide.data.OverfullVolumes;
 import network.mandala.operator.agent.decide.observed.Observed;
@@ -21,6 +22,12 @@ final class AgentStop {
     }
     if (project.funds().isBlocked()) {
       return Optional.of(ProjectGate.blocked(WorkloadKind.AGENT, project.name()));
+    }
+    if (MoveStop.of(observed.agent()).isPresent()) {
+      return Optional.of(
+          new Problem(
+              AgentReason.SUSPENDED,
+              "Stopped for its move to another project. The data stays until the agent is deleted. Hint: 'mandala agent move' finishes the move, and with --undo the agent runs here again."));
     }
     if (AgentReplicas.isSuspended(observed)) {
       return Optional.of(

@@ -44,7 +44,7 @@ final class ReleaseGate {
   static final Problem RUNNING = underway("Running the release command.");
   private static final Problem IMPORTING =
       underway(
-          "Waiting for an import to load the data. If it broke off, repeat it. Hint: Use 'mandala agent import'.");
+          "Waiting for an import or a move to load the data. If it broke off, repeat it. Hint: Use 'mandala agent import' or 'mandala agent move'.");
   private static final Problem STARTING_ONCE = underway("Starting the program, which runs once.");
   private static final Problem RUNNING_ONCE = underway("Running the program to its end.");
 

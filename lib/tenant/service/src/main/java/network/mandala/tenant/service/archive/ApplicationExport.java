@@ -76,7 +76,7 @@ public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<Stri
   }
 
   /** Those of the application by name, without the fields that only count its pods. */
-  private Map<String, JsonNode> loadSpecs(String main) {
+  Map<String, JsonNode> loadSpecs(String main) {
     var all = project.agents().list();
     var services = Applications.allServicesOf(main, all);
     var specs = new TreeMap<String, JsonNode>();
@@ -90,7 +90,7 @@ public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<Stri
     return specs;
   }
 
-  private void copy(String agent, ArchivedBlob blob, OutputStream out) throws IOException {
+  void copy(String agent, ArchivedBlob blob, OutputStream out) throws IOException {
     var hash = Sha256.running();
     for (long offset = 0; offset < blob.sizeBytes(); ) {
       var part = project.archives().read(agent, blob.sha256(), offset);
@@ -113,26 +113,7 @@ public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<Stri
     var name = agent.name();
     try (var pod = pods.volume(name)) {
       var data = new PodData(pod);
-      var provided =
-          project.variables().provided(name).stream()
-              .map(Variable::name)
-              .collect(Collectors.toSet());
-      var secrets = secrets(agent, data.readVariables(), provided);
-      agent
-          .spec()
-          .path("generatedSecrets")
-          .valueStream()
-          .map(JsonNode::asText)
-          .filter(
-              secret ->
-                  !secrets.generated().containsKey(secret)
-                      && !agent.secrets().missing().contains(secret)
-                      && !agent.spec().path("env").has(secret))
-          .forEach(
-              secret ->
-                  notes.add(
-                      "The generated secret %s of %s is hidden, so an import gives it a new value."
-                          .formatted(secret, name)));
+      var secrets = readSecrets(agent, data, notes);
       for (var engine : agent.engines()) {
         try (var tools = pods.database(name, engine)) {
           progress.accept("dumping %s of %s".formatted(engine.word(), name));
@@ -146,6 +127,30 @@ public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<Stri
       }
       return agent.with(secrets);
     }
+  }
+
+  ArchivedSecrets readSecrets(ArchivedAgent agent, PodData data, List<String> notes)
+      throws IOException {
+    var name = agent.name();
+    var provided =
+        project.variables().provided(name).stream().map(Variable::name).collect(Collectors.toSet());
+    var secrets = secrets(agent, data.readVariables(), provided);
+    agent
+        .spec()
+        .path("generatedSecrets")
+        .valueStream()
+        .map(JsonNode::asText)
+        .filter(
+            secret ->
+                !secrets.generated().containsKey(secret)
+                    && !agent.secrets().missing().contains(secret)
+                    && !agent.spec().path("env").has(secret))
+        .forEach(
+            secret ->
+                notes.add(
+                    "The generated secret %s of %s is hidden, so an import gives it a new value."
+                        .formatted(secret, name)));
+    return secrets;
   }
 
   /** A copy that lacks files must not pass for the application. */

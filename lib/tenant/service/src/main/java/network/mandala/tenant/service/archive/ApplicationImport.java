@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +19,8 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.kubernetes.tenant.VolumeTools;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.archive.ArchivedAgent;
+import network.mandala.tenant.api.archive.ArchivedApplication;
+import network.mandala.tenant.api.archive.ArchivedBlob;
 import network.mandala.tenant.api.archive.ArchivedSecrets;
 import network.mandala.tenant.api.archive.ImportState;
 import network.mandala.tenant.api.error.ErrorCode;
@@ -58,18 +61,14 @@ public record ApplicationImport(
 
   Result run(ApplicationArchive archive, String name, Creation creation) throws IOException {
     var application = archive.application();
-    var renaming = new Renaming(application, name, takenDomains(application.id()));
-    var states =
-        application.agents().stream()
-            .map(renaming::apply)
-            .map(agent -> creation.check(agent.name(), application.id(), agent))
-            .toList();
+    var renaming = renaming(application, name);
+    var states = check(renaming, creation);
     var notes = new ArrayList<>(renaming.notes());
     // The first start comes after all data is loaded, and its program may have written since.
     if (!states.contains(ImportState.STARTED)) {
       progress.accept("checking the archive");
       archive.verify();
-      create(archive, renaming, creation);
+      create(renaming, creation, blob -> archive.stream(Layout.blob(blob)));
       application.agents().forEach(agent -> creation.awaitStop(renaming.of(agent.name())));
       for (var agent : application.agents()) {
         notes.addAll(load(archive, agent, renaming.of(agent.name())));
@@ -98,6 +97,24 @@ public record ApplicationImport(
     return new Result(changes, notes);
   }
 
+  Renaming renaming(ArchivedApplication application, String name) {
+    return new Renaming(application, name, takenDomains(application.id()));
+  }
+
+  /** Fails if the project would refuse the application. Returns how far each agent has come. */
+  List<ImportState> check(Renaming renaming, Creation creation) {
+    var application = renaming.application();
+    var agents = application.agents().stream().map(renaming::apply).toList();
+    var states =
+        agents.stream()
+            .map(agent -> creation.check(agent.name(), application.id(), agent))
+            .toList();
+    if (!states.contains(ImportState.STARTED)) {
+      project.archives().checkRoom(agents.stream().map(agent -> agent.with(null)).toList());
+    }
+    return states;
+  }
+
   private Set<String> takenDomains(String archive) {
     return project.agents().list().stream()
         .filter(
@@ -113,10 +130,10 @@ public record ApplicationImport(
         .collect(Collectors.toSet());
   }
 
-  private void create(ApplicationArchive archive, Renaming renaming, Creation creation) {
+  void create(Renaming renaming, Creation creation, Function<ArchivedBlob, InputStream> blobs) {
     var answers = new HashMap<String, String>();
     var agents =
-        archive.application().agents().stream()
+        renaming.application().agents().stream()
             .map(renaming::apply)
             .map(agent -> completed(agent, answers))
             .toList();
@@ -124,15 +141,14 @@ public record ApplicationImport(
       for (var blob : Layout.blobsOf(agent)) {
         var kind = blob.equals(agent.source()) ? Blob.Kind.SOURCE : Blob.Kind.LAYER;
         steps.upload(
-            new Blob(kind, agent.name(), blob.sha256(), blob.sizeBytes()),
-            () -> archive.stream(Layout.blob(blob)));
+            new Blob(kind, agent.name(), blob.sha256(), blob.sizeBytes()), () -> blobs.apply(blob));
       }
     }
     for (var agent : agents) {
       progress.accept(
           "creating %s, stopped. If this breaks off, run the same command again"
               .formatted(agent.name()));
-      creation.create(agent.name(), archive.application().id(), agent);
+      creation.create(agent.name(), renaming.application().id(), agent);
     }
   }
 
@@ -166,9 +182,7 @@ public record ApplicationImport(
           requireLoading(name);
           progress.accept("loading the volume of " + name);
           if (!data.writeVolume(archive.stream(Layout.volume(agent.name())), agent.spec())) {
-            notes.add(
-                "Agent %s has no user namespace here, so all its files belong to its runAsUser, or else to user 65532. If its program must own them, set runAsUser before the export."
-                    .formatted(name));
+            notes.add(noteOnOwners(name));
           }
         }
       }
@@ -182,17 +196,21 @@ public record ApplicationImport(
     return notes;
   }
 
-  private void requireLoading(String name) {
+  static String noteOnOwners(String name) {
+    return "Agent %s has no user namespace here, so all its files belong to its runAsUser, or else to user 65532. If its program must own them, set runAsUser before the export."
+        .formatted(name);
+  }
+
+  void requireLoading(String name) {
     if (!ImportRecord.isLoading(project.agents().get(name))) {
       throw new TenantError(
           ErrorCode.CONFLICT,
-          "another import has started agent %s meanwhile, so this one ends".formatted(name));
+          "another command has started agent %s meanwhile, so this one ends".formatted(name));
     }
   }
 
   /** Generated secrets outlive their agent, whose removed data may need them. */
-  private static void requireGenerated(
-      String name, ArchivedAgent agent, Map<String, String> ofPod) {
+  static void requireGenerated(String name, ArchivedAgent agent, Map<String, String> ofPod) {
     var present = ApplicationExport.withPrefix(ofPod, VolumeTools.SECRET_PREFIX);
     agent
         .secrets()
@@ -202,7 +220,7 @@ public record ApplicationImport(
               if (!value.equals(present.getOrDefault(secret, value))) {
                 throw new TenantError(
                     ErrorCode.CONFLICT,
-                    "an earlier agent %s has left another value of the generated secret %s, and an import replaces nothing: delete the stopped application, and import with another --name"
+                    "an earlier agent %s has left another value of the generated secret %s, which is not replaced: delete the stopped application, and choose another project or import with --name"
                         .formatted(name, secret));
               }
             });

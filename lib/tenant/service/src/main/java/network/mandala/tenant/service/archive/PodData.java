@@ -44,9 +44,18 @@ public record PodData(DataPods.Shell shell, int blocks) {
    * @param spec the agent's, which says whether the pod's user is that of the program
    */
   public boolean writeVolume(InputStream archive, JsonNode spec) throws IOException {
+    return unpack(archive, spec, "replace");
+  }
+
+  /** The same, but files that the archive lacks stay. */
+  boolean addToVolume(InputStream archive, JsonNode spec) throws IOException {
+    return unpack(archive, spec, "add");
+  }
+
+  private boolean unpack(InputStream archive, JsonNode spec, String mode) throws IOException {
     var answer = new ByteArrayOutputStream();
     boolean isUserUnknown = !spec.hasNonNull("runAsUser") && PortableAgent.mayHaveOwnUser(spec);
-    shell.pipe(shell(script("unpack.sh"), isUserUnknown ? "group" : "user"), archive, answer);
+    shell.pipe(shell(script("unpack.sh"), isUserUnknown ? "group" : "user", mode), archive, answer);
     return answer.size() > 0;
   }
 
@@ -62,7 +71,7 @@ public record PodData(DataPods.Shell shell, int blocks) {
     return variables;
   }
 
-  private String read(List<String> program, OutputStream out) throws IOException {
+  String read(List<String> program, OutputStream out) throws IOException {
     var script = script("output.sh");
     var folder =
         text(Stream.concat(shell(script, "start").stream(), program.stream()).toList()).strip();
@@ -80,7 +89,7 @@ public record PodData(DataPods.Shell shell, int blocks) {
         OutputStream.nullOutputStream());
   }
 
-  private String text(List<String> command) throws IOException {
+  String text(List<String> command) throws IOException {
     var answer = new ByteArrayOutputStream();
     shell.pipe(command, InputStream.nullInputStream(), new LimitedOutput(answer, 2 << 20));
     return answer.toString(UTF_8);
@@ -90,7 +99,7 @@ public record PodData(DataPods.Shell shell, int blocks) {
     return Stream.concat(Stream.of("/bin/sh", "-c", script, "sh"), Stream.of(arguments)).toList();
   }
 
-  private static String script(String name) throws IOException {
+  static String script(String name) throws IOException {
     try (var in = PodData.class.getResourceAsStream(name)) {
       return new String(in.readAllBytes(), UTF_8);
     }

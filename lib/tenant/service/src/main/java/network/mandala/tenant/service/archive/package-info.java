@@ -1,4 +1,5 @@
 /**
- * Writes, reads and loads the encrypted file of an application. It uses only tenants' operations.
+ * Carries an application to another project, in an encrypted file or directly. It uses only
+ * tenants' operations.
  */
 package network.mandala.tenant.service.archive;

@@ -62,6 +62,7 @@ public final class AgentWriter {
   public Agent push(
       String name, AgentUpdate update, LongFunction<Map<String, String>> annotations) {
     var before = update.before();
+    MoveGuard.requireNotMoved(before);
     var read =
         before == null
             ? new ObjectMetaBuilder().withNamespace(namespace).withName(name).build()

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.agent.application.ImportRecord;
+import network.mandala.agent.application.MoveStop;
 import network.mandala.agent.spec.FieldSet;
 import network.mandala.agent.spec.MarkReader;
 import network.mandala.agent.spec.MarkWriter;
@@ -113,7 +114,7 @@ public record PortableAgent(Agent agent, List<Agent> application) {
         spec,
         manualFields().copy(),
         annotations(),
-        agent.getSpec().suspend() || hasNoPods,
+        MoveStop.isSuspendedByTenant(agent),
         artifact == null ? null : sources.apply(artifact),
         held,
         new ArchivedSecrets(null, null, null, List.copyOf(agent.getSpec().secretEnv().keySet())));
@@ -226,6 +227,10 @@ public record PortableAgent(Agent agent, List<Agent> application) {
     if (withoutCompilers != null && withoutCompilers.equals(agent.getSpec().source().artifact())) {
       kept.put(ResourceAnnotations.WITHOUT_COMPILERS, "true");
     }
+    Stream.ofNullable(agent.getStatus())
+        .flatMap(status -> status.databases().stream())
+        .filter(database -> database.version() != null)
+        .forEach(it -> kept.put(ObjectAnnotations.DATABASE_VERSION, it.version().toString()));
     return kept;
   }
 

@@ -29,7 +29,7 @@ public record Renaming(ArchivedApplication application, String name, Set<String>
       Pattern.compile("(\\$\\{\\{ *)([a-z][-a-z0-9]{0,39})(\\.[A-Za-z_]\\w* *}})");
 
   /** The agents whose data or variables a spec uses, or that it waits for. */
-  static Set<String> agentsNamedBy(JsonNode spec) {
+  public static Set<String> agentsNamedBy(JsonNode spec) {
     var names = new TreeSet<String>();
     spec.path("dependsOn").forEach(other -> names.add(other.asText()));
     spec.path("sharedFolders").forEach(folder -> names.add(folder.path("agent").asText()));

@@ -127,6 +127,18 @@ public final class AgentProgress {
         : progress;
   }
 
+  /** Arrives when an imported agent is built, and waits for nothing but its data. */
+  public static Progress ofImport(Agent agent) {
+    var progress = of(agent, agent.getMetadata().getGeneration(), DOMAIN_CONDITIONS);
+    boolean awaitsData =
+        isObserved(agent, agent.getMetadata().getGeneration())
+            && StatusConditions.find(
+                    agent.getStatus().conditions(), AgentCondition.ROLLED_OUT.word())
+                .filter(it -> AgentReason.RELEASING.word().equals(it.getReason()))
+                .isPresent();
+    return progress instanceof Progress.Underway && awaitsData ? new Progress.Arrived() : progress;
+  }
+
   /** Why an agent is not ready, if only its tenant can mend that. */
   public static Optional<String> whyNotReady(Agent agent) {
     return Optional.ofNullable(agent)

@@ -1,16 +1,19 @@
 # shellcheck shell=sh
-# Replaces the files of the volume with the archive on standard input. Prints "owners" if they keep their owners.
-# Where they cannot, the argument "group" says that the program may run as another user than this script.
+# Unpacks the archive on standard input into the volume, which is emptied first unless the second argument is "add".
+# Prints "owners" if the files keep their owners. Where they cannot, the first argument "group" says that the program may run as
+# another user than this script.
 set -eu
 cd "${VOLUME:?}"
-find . -mindepth 1 -path ./lost+found -prune -o -type d ! -perm -700 -exec chmod u+rwx {} \;
-find . -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf {} +
+if [ "$2" != add ]; then
+  find . -mindepth 1 -path ./lost+found -prune -o -type d ! -perm -700 -exec chmod u+rwx {} \;
+  find . -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf {} +
+fi
 if [ "$(id -u)" = 0 ]; then
-  tar --extract --gzip --preserve-permissions --same-owner --numeric-owner
+  tar --extract --gzip --delay-directory-restore --preserve-permissions --same-owner --numeric-owner
   echo owners
 else
   # The top folder belongs to root.
-  tar --extract --gzip --preserve-permissions --strip-components=1
+  tar --extract --gzip --delay-directory-restore --preserve-permissions --strip-components=1
   if [ "$1" = group ]; then
     # The kubelet does this for fsGroup, but skips a volume whose top folder has that group already.
     find . -mindepth 1 -path ./lost+found -prune -o -type d ! -perm -500 -exec chmod u+rx {} \;
