@@ -19,13 +19,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import network.mandala.agent.application.ExportSchedule;
 import network.mandala.bridge.testing.LocalOneOffs;
 import network.mandala.bridge.testing.RawClient;
 import network.mandala.bridge.testing.RunningBridge;
+import network.mandala.bucket.ExportCopies;
+import network.mandala.bucket.SeaweedFs;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.ReleaseState;
@@ -53,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExportDownloadIT {
   @RegisterExtension static final ApiServer API = ApiServer.shared();
   @RegisterExtension static final MySqlServer MYSQL = MySqlServer.shared();
+  @RegisterExtension static final SeaweedFs S3 = new SeaweedFs();
 
   private static final String PASSPHRASE = "correct horse battery";
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -71,10 +76,12 @@ class ExportDownloadIT {
   static void start() {
     var clock = Clocks.of(() -> Instant.now().plus(Duration.ofMinutes(SKIPPED_MINUTES.get())));
     // The other replica calls it at the address of this machine's name.
-    var address = Map.of("HTTP_HOST", "0.0.0.0", "HTTP_PORT", String.valueOf(Ports.free()));
+    var address = new HashMap<>(Map.of("HTTP_HOST", "0.0.0.0", "HTTP_PORT", String.valueOf(Ports.free())));
+    var buckets = Map.of("EXPORTS_ALLOW_ADDRESSES", "[127.0.0.1/32]");
+    address.putAll(buckets);
     pods = new LocalOneOffs(API, folder);
     bridge = RunningBridge.start(API, MYSQL, address, clock, pods.newClient());
-    other = RunningBridge.start(API, MYSQL, Map.of(), clock);
+    other = RunningBridge.start(API, MYSQL, buckets, clock, pods.newClient());
     http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   }
 
@@ -111,6 +118,44 @@ class ExportDownloadIT {
     assertThat(OneOff.of(shop.agent())).isEmpty();
     assertThat(shop.post(shop.owner, "operations/project.changes", Map.of()).body().toString())
         .contains("agent.export", "agent shop")
+        .doesNotContain(PASSPHRASE);
+  }
+
+  @Test
+  void anOwnersSchedulePutsTheSameArchiveIntoABucket() throws IOException {
+    var shop = new Shop("c1", LARGE_BYTES);
+    var admin = bridge.person("c2");
+    shop.setRoles(Role.OWNER, admin, Role.ADMIN);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> shop.post(admin, "operations/agent.list", Map.of()).status() == 200);
+    var settings = S3.variables();
+    var request =
+        Map.of("agent", "shop", "bucket", settings, "passphrase", PASSPHRASE, "everyHours", 720, "keep", 1);
+
+    assertThat(shop.post(admin, "operations/export.schedule", request).status()).isEqualTo(403);
+    assertThat(shop.post(shop.owner, "operations/export.schedule", request).status()).isEqualTo(200);
+
+    var ended =
+        await()
+            .atMost(PATIENCE.multipliedBy(2))
+            .until(
+                () -> ExportSchedule.of(shop.agent()).orElseThrow(),
+                it -> it.newest().isPresent() || it.failure() != null);
+    assertThat(ended.failure()).isNull();
+    var file = folder.resolve("scheduled.tar.age");
+    try (var bucket = SeaweedFs.open(settings);
+        var out = Files.newOutputStream(file)) {
+      var copies = new ExportCopies(bucket, "shop");
+      copies.download(copies.newest(""), out);
+    }
+    try (var archive = ApplicationArchive.open(file, PASSPHRASE)) {
+      archive.verify();
+      assertThat(archive.application().agents().getFirst().secrets().given())
+          .isEqualTo(Map.of("GIVEN", "travels"));
+    }
+    assertThat(shop.post(shop.owner, "operations/project.changes", Map.of()).body().toString())
+        .contains("export.schedule", "export-schedule", "agent.export")
         .doesNotContain(PASSPHRASE);
   }
 
