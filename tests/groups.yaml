@@ -134,15 +134,15 @@ groups:
     images: ["postgres:18", "node:22-build", "mongo:8", "redis:8"]
 
   - name: moving
-    about: An application is exported, deleted, and imported; and one moves to a server in a container under a writing client
-    minutes: 28
-    sources: [cli/tenant, lib/base/kubernetes, lib/tenant, operator, services/bridge]
+    about: An application is exported, deleted, and imported; one moves to a server in a container under a writing client; and a standby outlives that server
+    minutes: 38
+    sources: [cli/tenant, lib/base/bucket, lib/base/kubernetes, lib/tenant, operator, services/bridge]
     prepare: [tests/cluster/fill-cache.sh, mandala package]
     classes: [tests.e2e.MovingIT]
     script: tests/release/test-move.sh
     reads: [tests/release/**]
     cluster: installed
-    images: ["postgres:18", "node:22-build"]
+    images: ["postgres:18", "node:22-build", "pebble:2"]
 
   - name: tenants
     about: Tenants with keys, charges, models, jobs, the market and the tutorial on the cluster

@@ -1,11 +1,14 @@
 #!/usr/bin/env bash
 # Moves an application from the local cluster to a server in a container, under a client that writes. Each has its own Kubernetes, ledger and registry.
+# Then the server is killed, and the local cluster takes over another application: see standby.sh.
 # Needs root, the cluster of ./mandala up, and what test-server.sh needs.
 # Usage: tests/release/test-move.sh          prints one line per check; exit code 0 when all hold.
 # shellcheck disable=SC2154 # test-server.sh sets them
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/test-server.sh"
+# shellcheck source=/dev/null
+. "$CHECKOUT/tests/release/standby.sh"
 ORIGIN=http://localhost:7777
 TO=https://bridge.$DOMAIN
 
@@ -25,7 +28,8 @@ connect_origin() {
 }
 
 install_server() {
-  postpone_garbage_collection && turn_off_user_namespaces && keep_less_free && copy_downloads && on_machine "${UP[@]}" && eventually is_healthy
+  postpone_garbage_collection && turn_off_user_namespaces && keep_less_free && allow_the_bucket && copy_downloads &&
+    on_machine "${UP[@]}" && eventually is_healthy
 }
 
 # A POST appends its path to a log, and leaves a file of that name in place of the one before. A GET prints the log or a large file.
@@ -93,7 +97,7 @@ delete_origin_project() { at_origin project delete shop --yes; }
 [ "$(id -u)" = 0 ] || die "this test needs root: run it with sudo"
 ls "$CHECKOUT"/target/dist/mandala-[0-9]*-linux-x64.tar >/dev/null 2>&1 || die "there is no package: run ./mandala package"
 "$HERE/programs.sh" pebble
-work=$(mktemp -d "$CHECKOUT/target/move-XXXXXX"); trap 'delete_origin_project >/dev/null 2>&1 || true; remove_machine' EXIT
+work=$(mktemp -d "$CHECKOUT/target/move-XXXXXX"); trap '{ delete_origin_project || true; remove_second_authority || true; } >/dev/null 2>&1; remove_machine' EXIT
 require "a bare machine is made" make_machine
 require "it gets the package, DNS and an ACME server" prepare
 require "it boots" boot
@@ -114,5 +118,6 @@ check "the original cannot be resumed" refuses "for its move to" at_origin agent
 check "nor be pushed to" refuses "for its move to" at_origin agent push "$work/tenant/hello" --project shop
 check "an undo is refused while the copy runs" refuses "newer data" move --undo
 check "once the copy is deleted, an undo starts the original" runs_at_origin_again
-check "the project at the first provider is deleted" delete_origin_project
+check_standby
+check "the project at the local cluster is deleted" delete_origin_project
 end_checks

@@ -27,7 +27,7 @@ readable_agent() { echo "hello.$(tenant project address shop -o json | jq -r .re
 
 # A tenant's own computer, which trusts Pebble and nobody else.
 tenant_at() { # URL of a bridge, words...
-  on_internet env -i HOME="$work/tenant" XDG_CONFIG_HOME="$work/tenant" PATH="$PATH" \
+  on_internet env -i HOME="$work/tenant" XDG_CONFIG_HOME="$work/tenant" PATH="$PATH" MANDALA_PASSPHRASE="correct horse battery" \
     JAVA_TOOL_OPTIONS="-Djdk.net.hosts.file=$work/tenant/hosts -Djavax.net.ssl.trustStore=$work/tenant/roots -Djavax.net.ssl.trustStorePassword=public" \
     "$work/package/mandala" "${@:2}" --remote "$1"
 }

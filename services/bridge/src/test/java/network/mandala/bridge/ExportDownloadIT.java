@@ -76,7 +76,8 @@ class ExportDownloadIT {
   static void start() {
     var clock = Clocks.of(() -> Instant.now().plus(Duration.ofMinutes(SKIPPED_MINUTES.get())));
     // The other replica calls it at the address of this machine's name.
-    var address = new HashMap<>(Map.of("HTTP_HOST", "0.0.0.0", "HTTP_PORT", String.valueOf(Ports.free())));
+    var address =
+        new HashMap<>(Map.of("HTTP_HOST", "0.0.0.0", "HTTP_PORT", String.valueOf(Ports.free())));
     var buckets = Map.of("EXPORTS_ALLOW_ADDRESSES", "[127.0.0.1/32]");
     address.putAll(buckets);
     pods = new LocalOneOffs(API, folder);
@@ -131,10 +132,21 @@ class ExportDownloadIT {
         .until(() -> shop.post(admin, "operations/agent.list", Map.of()).status() == 200);
     var settings = S3.variables();
     var request =
-        Map.of("agent", "shop", "bucket", settings, "passphrase", PASSPHRASE, "everyHours", 720, "keep", 1);
+        Map.of(
+            "agent",
+            "shop",
+            "bucket",
+            settings,
+            "passphrase",
+            PASSPHRASE,
+            "everyHours",
+            720,
+            "keep",
+            1);
 
     assertThat(shop.post(admin, "operations/export.schedule", request).status()).isEqualTo(403);
-    assertThat(shop.post(shop.owner, "operations/export.schedule", request).status()).isEqualTo(200);
+    assertThat(shop.post(shop.owner, "operations/export.schedule", request).status())
+        .isEqualTo(200);
 
     var ended =
         await()

@@ -62,6 +62,7 @@ class MovingIT {
             "'agent': {}, 'storage': {'enabled': true, 'size': '1Gi'}, 'databases': {'postgres': true}");
     Sources.write(source.resolve("index.js"), PROGRAM);
     var file = folder.resolve("shop.tar.age").toString();
+    var older = folder.resolve("older.tar.age").toString();
 
     String before;
     try (var tenant = Tenant.create(Tenant.Way.KEY)) {
@@ -76,17 +77,22 @@ class MovingIT {
       before = Web.get(url + "write").body();
       assertThat(before).contains("migrated,ordered confidential given note:911:912:100640");
 
-      withPassphrase(tenant, "export", "shop", file).ok();
+      withPassphrase(tenant, "export", "shop", older).ok();
       tenant.run("agent suspend shop").ok();
       withPassphrase(tenant, "export", "shop", file).ok();
       tenant.run("agent delete shop --yes").ok();
     }
 
     try (var other = Tenant.create(Tenant.Way.KEY)) {
-      var imported = withPassphrase(other, "import", file, "--name=store", "--output=json").json();
+      var imported = withPassphrase(other, "import", older, "--name=store", "--output=json").json();
+      var url = imported.at("/agents/0/status/url").asText();
 
-      assertThat(Web.awaitWords(imported.at("/agents/0/status/url").asText(), "ordered"))
-          .isEqualTo(before);
+      assertThat(Web.awaitWords(url, "ordered")).isEqualTo(before);
+
+      Web.get(url + "write");
+      assertThat(Web.get(url).body()).contains("ordered,ordered");
+      withPassphrase(other, "import", file, "--name=store", "--replace").ok();
+      assertThat(Web.awaitWords(url, "ordered")).isEqualTo(before);
 
       // tests/release/test-move.sh has a second installation, but none with PostgreSQL.
       var id =
