@@ -10,11 +10,13 @@ smallest MEGABYTES=1
 BRIDGE=http://localhost:7777
 work=$(mktemp -d "${TMPDIR:-/tmp}/mandala-move-XXXXXX")
 export XDG_CONFIG_HOME=$work
-trap 'for project in origin destination; do mandala project delete $project --yes >/dev/null 2>&1 || true; done; rm -rf "$work"' EXIT
+trap 'delete_project origin; delete_project destination; rm -rf "$work"' EXIT
 
 mandala() { "$CHECKOUT/mandala" "$@" --remote=$BRIDGE; }
 
 create_project() { mandala project create "$1" -o json | python3 -c 'import json, sys; print(json.load(sys.stdin)["metadata"]["name"])'; }
+
+delete_project() { mandala project delete "$1" --yes >/dev/null 2>&1 || true; }
 
 measure() { # megabytes, agent
   python3 - "$1" "$2.$origin.localhost" "$2.$destination.localhost" \

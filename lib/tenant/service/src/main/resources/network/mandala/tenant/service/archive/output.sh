@@ -15,7 +15,7 @@ case $action in
     # shellcheck disable=SC2094
     exec 3<>"$folder/output" 4<"$folder/output"
     # This reader keeps the pipe and its content between the commands.
-    sleep 86400 </dev/null >/dev/null 2>&1 3>&- &
+    sleep 86400 >/dev/null 2>&1 3>&- &
     echo $! >"$folder/keeper"
     (
       status=0
