@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
@@ -147,6 +149,13 @@ class ProviderPushIT {
         assertThat(project.getSpec().admins()).containsExactly(new Admin(key, Role.OWNER));
       }
 
+      // A later command finds the project by its name, so the bridge's cache must have caught up.
+      otherApi
+          .client()
+          .resource(atSouth)
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE),
+              "{\"metadata\": {\"labels\": {\"watched\": \"true\"}}}");
       cli.enter(Path.of("../../examples/hello-node"));
       assertThat(cli.run("agent push --no-wait").ok().lines())
           .as("the folder remembers both")
@@ -301,14 +310,14 @@ class ProviderPushIT {
     return new KubernetesClientBuilder().withConfig(cluster.config());
   }
 
-  /** The bridge's cache then lacks a new project, as it may for a while under load. */
+  /** The bridge's cache lacks a new project, as it may under load, until it is labeled watched. */
   private static KubernetesClientBuilder withStalledWatches(ApiServer cluster) {
     var stall =
         new Interceptor() {
           @Override
           public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
             if (request.uri().toString().matches(".*/projects\\?.*watch=true.*")) {
-              builder.uri(URI.create(request.uri() + "&labelSelector=nothing"));
+              builder.uri(URI.create(request.uri() + "&labelSelector=watched"));
             }
           }
         };
