@@ -1,7 +1,7 @@
 // Bundles the console with the manual. Usage: node build.mjs OUTDIR [DOCS]
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, extname, join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 
@@ -30,30 +30,42 @@ async function notices(inputs) {
   return (await Promise.all(texts)).join('\n\n');
 }
 
-/** A page or a drawing of the manual. Browsers keep assets for a year, so its address has its hash. @param {string} file */
-async function manualFile(file) {
-  const text = await readFile(join(docs, file), 'utf8');
-  return {
-    name: file.replace(/\.md$/, ''),
-    text,
-    asset: `/assets/manual-${createHash('sha256').update(text).digest('hex').slice(0, 12)}.${file.endsWith('.svg') ? 'svg' : 'txt'}`,
-  };
+/**
+ * Writes a file of the manual, and returns its address. Browsers keep assets for a year, so the address has the content's hash.
+ * @type {(content: string | Uint8Array, extension: string) => Promise<string>}
+ */
+async function publish(content, extension) {
+  const address = `/assets/manual-${createHash('sha256').update(content).digest('hex').slice(0, 12)}${extension}`;
+  await write(join(out, address), content);
+  return address;
 }
 
-const manual = await Promise.all(
-  (await readdir(docs, { recursive: true }))
-    .filter((file) => /\.(md|svg)$/.test(file))
-    .sort()
-    .map(manualFile),
-);
+/** The constant that src/manual/files.ts reads. The pages are in the order in which the manual's first page links them. */
+async function publishManual() {
+  const files = (await readdir(docs, { recursive: true })).sort();
+  const contents = await readFile(join(docs, 'README.md'), 'utf8');
+  const pages = [];
+  const texts = [];
+  const pictures = [];
+  for (const file of files.sort((a, b) => contents.indexOf(`(${a}`) - contents.indexOf(`(${b}`))) {
+    if (/\.(svg|png)$/.test(file)) pictures.push([file, await publish(await readFile(join(docs, file)), extname(file))]);
+    if (!file.endsWith('.md')) continue;
+    const text = await readFile(join(docs, file), 'utf8');
+    const page = { name: file.replace(/\.md$/, ''), title: /^# (.*)/m.exec(text)?.[1]?.replaceAll('`', '') ?? file };
+    pages.push({ ...page, address: await publish(text, '.txt') });
+    texts.push({ ...page, text });
+  }
+  return { pages, pictures, textsAddress: await publish(JSON.stringify(texts), '.json') };
+}
 
+await rm(join(out, 'assets'), { recursive: true, force: true });
 const { outputFiles, metafile } = await build({
   absWorkingDir: source,
   entryPoints: [...Object.values(PAGES), 'src/icon.svg'],
   outdir: join(out, 'assets'),
   entryNames: '[name]-[hash]',
   loader: { '.svg': 'copy' },
-  define: { MANUAL_ASSETS: JSON.stringify(JSON.stringify(manual.map(({ name, asset }) => [name, asset]))) },
+  define: { MANUAL_FILES: JSON.stringify(JSON.stringify(await publishManual())) },
   bundle: true,
   splitting: true,
   minify: true,
@@ -65,9 +77,7 @@ const { outputFiles, metafile } = await build({
   write: false,
 });
 
-await rm(join(out, 'assets'), { recursive: true, force: true });
 await Promise.all(outputFiles.map((file) => write(file.path, file.contents)));
-await Promise.all(manual.map(({ asset, text }) => write(join(out, asset), text)));
 await write(join(out, 'licenses.txt'), await notices(Object.keys(metafile.inputs)));
 
 const outputs = Object.entries(metafile.outputs);

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Uses the console of the local cluster in Chromium and Firefox. Needs ./mandala up. Prints one line per check.
 # Usage: services/console/test.sh [PLAYWRIGHT OPTION...]      With SCREENSHOTS=FOLDER, it also saves a picture of each screen.
+# With RENEW_MANUAL=1, it takes the manual's pictures again. Each file of docs/screens/ has the name of a screen that a test inspects.
 set -euo pipefail
 CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 HERE=$CHECKOUT/cluster

@@ -15,3 +15,21 @@ export function target(page: string, href: string): string | undefined {
   if (pathname.endsWith('/openapi.json')) return '/v2/openapi.json';
   return /^\/docs\/.*\.md$/.test(pathname) ? pathname.replace(/(\/README)?\.md$/, '') + hash : undefined;
 }
+
+/** The manual opens at the guide to the pages that this reader sees. */
+export const manualEntrance = (isProvider = false): string => `/docs/${isProvider ? 'providers' : 'tenants'}/console`;
+
+export const searchQuery = (words: string): string => (words ? `?search=${encodeURIComponent(words)}` : '');
+
+const PART_OF_FOLDER = new Map([
+  ['tenants', 'For tenants'],
+  ['providers', 'For providers'],
+  ['reference', 'Reference'],
+]);
+const OTHER_PAGES = 'For everyone';
+
+export const PARTS = [OTHER_PAGES, ...PART_OF_FOLDER.values()];
+
+export const partOf = (page: string): string => PART_OF_FOLDER.get(page.split('/')[0] ?? '') ?? OTHER_PAGES;
+
+export const pagePath = (page: string): string => (page === 'README' ? '/docs' : `/docs/${page}`);

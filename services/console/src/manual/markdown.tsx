@@ -3,11 +3,8 @@ import { Lexer, type MarkedToken, type Token } from 'marked';
 import { type ComponentChildren, h } from 'preact';
 import { send } from '../api/client';
 import { CopyButton } from '../ui/Copy';
+import { pages, pictures } from './files';
 import { anchor, target } from './links';
-
-/** build.mjs sets it to the JSON of the name and address of each page and drawing. */
-declare const MANUAL_ASSETS: string;
-const assets = new Map<string, string>(JSON.parse(MANUAL_ASSETS));
 
 function draw(page: string, token: MarkedToken): ComponentChildren {
   const inside = ({ tokens = [] }: { tokens?: Token[] }) => tokens.map((child) => draw(page, child as MarkedToken));
@@ -52,7 +49,7 @@ function draw(page: string, token: MarkedToken): ComponentChildren {
       );
     }
     case 'image': {
-      const src = assets.get(new URL(token.href, `file:///${page}`).pathname.slice(1));
+      const src = pictures.get(new URL(token.href, `file:///${page}`).pathname.slice(1));
       return src ? <img src={src} alt={token.text} /> : token.text;
     }
     case 'table':
@@ -89,7 +86,7 @@ function draw(page: string, token: MarkedToken): ComponentChildren {
 
 /** Returns null if the manual has no such page. */
 export async function loadPage(page: string): Promise<ComponentChildren[] | null> {
-  const asset = assets.get(page);
-  if (!asset?.endsWith('.txt')) return null;
-  return Lexer.lex(await (await send(asset, {})).text()).map((token) => draw(page, token as MarkedToken));
+  const address = pages.find(({ name }) => name === page)?.address;
+  if (!address) return null;
+  return Lexer.lex(await (await send(address, {})).text()).map((token) => draw(page, token as MarkedToken));
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
+import { manualEntrance } from '../manual/links';
 import { session } from '../session/session';
 import { Icon, Logo } from '../ui/Icon';
 import { Palette } from './Palette';
@@ -60,7 +61,7 @@ export function Header({ project }: { project?: string }) {
         <a class="wide" href="/connect">
           Command line
         </a>
-        <a href="/docs">Docs</a>
+        <a href={manualEntrance(session.value?.provider)}>Docs</a>
         {session.value && <Search project={project} />}
         <button type="button" class="icon-button" aria-label="Switch between light and dark" onClick={switchTheme}>
           <Icon name="theme" />

@@ -3,6 +3,7 @@ import { useLocation } from 'preact-iso';
 import { operation } from '../api/client';
 import { useQuery } from '../api/query';
 import { printable } from '../format';
+import { manualEntrance, searchQuery } from '../manual/links';
 import { useProjects } from '../project/ProjectsPage';
 import { session } from '../session/session';
 import { Dialog } from '../ui/Dialog';
@@ -21,7 +22,7 @@ function usePlaces(project?: string): [title: string, kind: string, path: string
     ...(session.value?.provider ? [['Provider', 'Page', '/provider'] as Place] : []),
     ['Account', 'Page', '/account'],
     ['Command line', 'Page', '/connect'],
-    ['Docs', 'Page', '/docs'],
+    ['Docs', 'Page', manualEntrance(session.value?.provider)],
     ['Prices', 'Page', '/offer'],
   ];
 }
@@ -30,9 +31,11 @@ function usePlaces(project?: string): [title: string, kind: string, path: string
 export function Palette({ project, onClose }: { project?: string; onClose: () => void }) {
   const { route } = useLocation();
   const [search, chosen] = [useSignal(''), useSignal(0)];
+  const typed = search.value.trim();
   const places = usePlaces(project)
-    .filter(([title]) => title.toLowerCase().includes(search.value.trim().toLowerCase()))
+    .filter(([title]) => title.toLowerCase().includes(typed.toLowerCase()))
     .slice(0, SHOWN);
+  if (typed) places.push([`Search the manual for “${typed}”`, 'Docs', `/docs${searchQuery(typed)}`]);
   function go(path?: string) {
     if (!path) return;
     onClose();
@@ -40,7 +43,7 @@ export function Palette({ project, onClose }: { project?: string; onClose: () =>
   }
   function onKeyDown(event: KeyboardEvent) {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (step) chosen.value = (chosen.value + step + places.length) % places.length || 0;
+    if (step) chosen.value = (chosen.value + step + places.length) % places.length;
     if (event.key === 'Enter') go(places[chosen.value]?.[2]);
     if (step || event.key === 'Enter') event.preventDefault();
   }
@@ -56,7 +59,7 @@ export function Palette({ project, onClose }: { project?: string; onClose: () =>
         aria-label="Agent, project or page"
         aria-expanded
         aria-controls="places"
-        aria-activedescendant={places.length ? `place-${chosen}` : undefined}
+        aria-activedescendant={`place-${chosen}`}
         onInput={onInput}
         onKeyDown={onKeyDown}
       />
@@ -67,7 +70,6 @@ export function Palette({ project, onClose }: { project?: string; onClose: () =>
           </li>
         ))}
       </ul>
-      {!places.length && <p class="muted">Nothing has this name.</p>}
     </Dialog>
   );
 }

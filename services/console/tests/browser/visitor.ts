@@ -1,7 +1,7 @@
 import { type Browser, expect, type Locator, type Page, test } from '@playwright/test';
 import axe from 'axe-core';
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 
 export const MARKUP = '<img src=x onerror=alert(1)>';
@@ -10,6 +10,8 @@ export const BUILD_MS = 240_000;
 const WIDE = { width: 1280, height: 800 };
 const NARROW = { width: 360, height: 740 };
 const PHONE = { width: 390, height: 844 };
+
+const manualPicture = (screen: string): string => `../../docs/screens/${screen}.png`;
 
 /** The provider's command line. */
 export async function mandala(...words: string[]): Promise<string> {
@@ -187,6 +189,7 @@ export class Visitor {
       expect.soft(found, `${name}, ${colorScheme}`).toEqual([]);
       await this.screenshot(`${name}-${size.width}-${colorScheme}`);
     }
+    if (process.env.RENEW_MANUAL && existsSync(manualPicture(name))) await page.screenshot({ path: manualPicture(name), caret: 'initial' });
     if (process.env.SCREENSHOTS) {
       await page.setViewportSize(PHONE);
       await this.screenshot(`${name}-${PHONE.width}-light`);
