@@ -21,15 +21,16 @@ export const manualEntrance = (isProvider = false): string => `/docs/${isProvide
 
 export const searchQuery = (words: string): string => (words ? `?search=${encodeURIComponent(words)}` : '');
 
+const TOP_FOLDER = 'For everyone';
 const PART_OF_FOLDER = new Map([
-  ['tenants', 'For tenants'],
-  ['providers', 'For providers'],
-  ['reference', 'Reference'],
+  ['tenants/', 'For tenants'],
+  ['providers/', 'For providers'],
+  ['', TOP_FOLDER],
+  ['reference/', 'Reference'],
 ]);
-const OTHER_PAGES = 'For everyone';
 
-export const PARTS = [OTHER_PAGES, ...PART_OF_FOLDER.values()];
+export const PARTS = [...PART_OF_FOLDER.values()];
 
-export const partOf = (page: string): string => PART_OF_FOLDER.get(page.split('/')[0] ?? '') ?? OTHER_PAGES;
+export const partOf = (page: string): string => PART_OF_FOLDER.get(page.slice(0, page.indexOf('/') + 1)) ?? TOP_FOLDER;
 
 export const pagePath = (page: string): string => (page === 'README' ? '/docs' : `/docs/${page}`);
