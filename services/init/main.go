@@ -1,4 +1,7 @@
-// Brings the stop signal to a tenant's program, whatever shells and launchers have started it. docs/design.md says why no usual init can.
+// Brings the stop signal to a tenant's program, whatever shells and launchers have started it.
+// tini, catatonit and dumb-init signal their child or its group, and end with that child. If it is a shell, it dies first and takes the
+// container with it. A signal to the group would also reach a server's workers before their master. This init signals the programs
+// behind the shells, and pauses the shells until those have ended.
 //
 //	init run COMMAND...              stands in front of a command, and reaps its orphans
 //	init stop SECONDS [SIGNAL]       is the container's preStop hook, and needs to know no command

@@ -11,7 +11,12 @@ import network.mandala.ledger.project.Projects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Scans the journal and adds an outbox row for each threshold crossing and contact. */
+/**
+ * Scans the journal and adds an outbox row for each threshold crossing and contact.
+ *
+ * <p>The outbox keeps a slow mail server from holding up billing. Cursors are per project, because
+ * only there do entries become visible in order.
+ */
 final class AlertRun {
 
   private static final Logger LOG = LoggerFactory.getLogger(AlertRun.class);

@@ -26,6 +26,8 @@ import network.mandala.runtime.config.ConfigReader;
  * can be given as they are. The process writes no file but below {@code /tmp}; it needs to reach
  * the ledger's database, Prometheus, DNS, and what alerts are sent to.
  *
+ * <p>Prometheus has no default URL, because a wrong one would silently charge nothing.
+ *
  * @param namespacePrefix what the namespaces of projects begin with
  * @param pricing what each meter costs
  */

@@ -26,7 +26,13 @@ import network.mandala.prometheus.Series;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Queries the usage of a range of windows. Not thread-safe. */
+/**
+ * Queries the usage of a range of windows. Not thread-safe.
+ *
+ * <p>It reads raw samples, because {@code increase()} extrapolates and its windows do not add up.
+ * CPU and memory are those of the pod's cgroup, which outlives restarted containers, so a crash
+ * loop is not free. Every query names its scrape job, which a pod cannot forge.
+ */
 final class UsageReader {
 
   private static final int MAX_SERIES = 5_000_000;

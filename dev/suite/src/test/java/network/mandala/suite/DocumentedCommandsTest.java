@@ -16,7 +16,8 @@ class DocumentedCommandsTest {
   void theDocumentedWaysToTestAndPackageAreAccepted() throws IOException {
     var pages =
         Files.readString(Path.of("../../README.md"))
-            + Files.readString(Path.of("../../CONTRIBUTING.md"));
+            + Files.readString(Path.of("../../CONTRIBUTING.md"))
+            + Files.readString(Path.of("../../tests/README.md"));
 
     assertThat(
             COMMAND.matcher(pages).results().map(match -> match.group(1).strip().split(" +", -1)))

@@ -9,6 +9,9 @@ import java.util.TreeMap;
 /**
  * The Job that downloads a model. It executes nothing that it downloads. A failed Job is kept as
  * the record of the failure.
+ *
+ * <p>Runners see prompts, and so cannot reach the internet. An init container would download the
+ * model for every pod.
  */
 public final class ModelFetchJob {
 

@@ -15,6 +15,11 @@ import network.mandala.operator.reconcile.Problem;
 /**
  * What {@code spec.build.packages} adds to the pod of a language's build: a user namespace, whose
  * root runs apt in the base image. The tenant's own code still runs without root.
+ *
+ * <p>Unpacking the packages would skip their scripts, which choose alternatives and index fonts.
+ * The step packs the files whose inodes changed, so it needs neither buildah nor a second Job. A
+ * node may have an older base under the same tag, so a tag must not move to another release of its
+ * distribution.
  */
 public final class PackageSteps {
   private PackageSteps() {}

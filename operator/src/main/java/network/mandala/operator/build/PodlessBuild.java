@@ -3,7 +3,11 @@ package network.mandala.operator.build;
 import java.util.Optional;
 import network.mandala.operator.image.TopLayerImages;
 
-/** Decides whether a build may do without a pod, because only the top layer changes. */
+/**
+ * Decides whether a build may do without a pod, because only the top layer changes.
+ *
+ * <p>Starting a pod would take longer than the rest of a small push. Any failure goes to the Job.
+ */
 public final class PodlessBuild {
 
   private PodlessBuild() {}

@@ -28,6 +28,9 @@ import network.mandala.registry.artifact.SporeStore;
 /**
  * Pulls a bundle, verifies it and pushes it as an image. The image is reproducible, and its program
  * is copied from the verified bytes.
+ *
+ * <p>The operator does this itself, because starting a Job's pod would take as long as all the
+ * rest.
  */
 final class BundleImage {
 

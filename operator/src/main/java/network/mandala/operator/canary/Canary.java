@@ -28,6 +28,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Updates the canary's spec regularly and measures how soon it is reconciled. A spec change takes
  * the same path as any tenant's change. Thread-safe.
+ *
+ * <p>A controller can hang in a healthy process, so liveness fails if the change is not reconciled
+ * in time. A failed write does not count, because a restart would not help. The canary has its own
+ * field manager, because the SDK's finalizer patch removes the operator's other fields. A deleted
+ * canary stays away for ten minutes, so that it cannot block an uninstall.
  */
 public final class Canary implements AutoCloseable {
 

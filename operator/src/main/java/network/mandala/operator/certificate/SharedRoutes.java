@@ -20,6 +20,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The challenge routes of shared domains. The leader writes them. Every replica watches them and
  * those of open orders, to know whose challenge a token is. Thread-safe.
+ *
+ * <p>Answering for the other provider is safer than a redirect: nothing can loop, no server fetches
+ * an address that a tenant chose, and whoever buys a vanished provider's domain gains nothing. In
+ * return, a new account key must be shared again.
  */
 final class SharedRoutes implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SharedRoutes.class);

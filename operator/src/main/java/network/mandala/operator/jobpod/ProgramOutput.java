@@ -14,7 +14,12 @@ import java.util.HexFormat;
 import network.mandala.http.HttpClients;
 import network.mandala.identity.Sha256;
 
-/** Fetches programs' output from their pods. Thread-safe. */
+/**
+ * Fetches programs' output from their pods. Thread-safe.
+ *
+ * <p>A program writes its result to a file, because standard output would end up in the node's
+ * logs.
+ */
 public final class ProgramOutput implements AutoCloseable {
 
   private static final int OK = 200;

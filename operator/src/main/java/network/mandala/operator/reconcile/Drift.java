@@ -13,6 +13,9 @@ import java.util.Set;
  * no drift, unless the field is atomic (a selector, a list without keys): those are compared whole.
  * Quantities are compared by amount. That a field is no longer desired cannot be seen here; {@link
  * Children} sees it by the hash of what was applied last.
+ *
+ * <p>The SDK's own comparison needs {@code managedFields} in every cache, which doubles the size of
+ * small objects. In return, this class must know which lists have keys.
  */
 final class Drift {
 

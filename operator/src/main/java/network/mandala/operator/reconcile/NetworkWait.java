@@ -26,6 +26,10 @@ import network.mandala.operator.config.OperatorConfig;
  * databases would refuse it. {@link Children} adds it to whatever it writes, so no builder of pods
  * can forget it. It also brings the {@link ProgramInit} to a pod that has a volume for it.
  *
+ * <p>A wrapper around the program would start sooner, but a tenant's mounts could replace it, and a
+ * shell could be opened beside it. With a webhook, no pod would start while the operator is down.
+ * With a server of ours to try, one tenant's flood could stop everybody's starts.
+ *
  * @param awaitsPolicies false if it waits only for databases
  */
 public record NetworkWait(String image, boolean awaitsPolicies) {

@@ -15,6 +15,11 @@ import java.util.stream.Stream;
 /**
  * Puts services/init into a tenant's container, so that the stop signal reaches the program behind
  * shells and launchers. {@link NetworkWait} copies it into the volume.
+ *
+ * <p>It is also a preStop hook, because the operator asks no other registry, and so cannot put
+ * anything in front of a ready-made image's entry point. The hook can neither reap nor learn the
+ * image's {@code STOPSIGNAL}. Language builds still start a single command with {@code exec},
+ * because a deleted agent's hook is cut short.
  */
 public final class ProgramInit {
   private static final String VOLUME = "mandala-init";

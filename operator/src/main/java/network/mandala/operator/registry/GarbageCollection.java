@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * for writing that outlasts the Job's creation by more than {@link #NOTICE}. The Job is resumed
  * once those tokens are void. So the Job is the only state, and the registry is never restarted.
  * One thread runs it; any may read.
+ *
+ * <p>The registry's read-only mode would need two restarts, which break pulls, and a crash would
+ * leave it on. Its descriptor cache is off, because it would keep reporting collected layers.
  */
 public final class GarbageCollection {
 

@@ -15,6 +15,9 @@ import network.mandala.operator.reconcile.Deployments;
 /**
  * Decides when a runner sleeps and wakes, from its status and its Lease. It keeps no other state,
  * so restarts of the operator do not matter. Pure.
+ *
+ * <p>A runner needs no activator, because the gateway and the job scheduler have queues. It needs
+ * no mark before it sleeps either, because a terminating pod still finishes its calls.
  */
 final class RunnerSleep {
   private RunnerSleep() {}

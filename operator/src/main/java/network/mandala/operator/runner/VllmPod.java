@@ -26,6 +26,8 @@ import network.mandala.operator.reconcile.RestrictedSecurityContext;
  *
  * <p>There is no API key: it would leave /invocations and /tokenize open. The network policy guards
  * all routes.
+ *
+ * <p>An image volume would save the copy, but is only alpha in Kubernetes 1.31.
  */
 final class VllmPod {
 

@@ -19,7 +19,12 @@ import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicReference;
 import network.mandala.crds.project.SigstoreIdentity;
 
-/** Finds out who signed a file, from the signature and a trusted root alone. Thread-safe. */
+/**
+ * Finds out who signed a file, from the signature and a trusted root alone. Thread-safe.
+ *
+ * <p>The trusted root ships with the release, because renewing it by TUF would make the operator
+ * depend on an outside service.
+ */
 public final class SigstoreVerifier {
   private final KeylessVerifier verifier;
 

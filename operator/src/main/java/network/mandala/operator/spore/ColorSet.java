@@ -9,7 +9,12 @@ import network.mandala.crds.spore.Colour;
 import network.mandala.operator.reconcile.Deployments;
 import network.mandala.operator.reconcile.Labels;
 
-/** The live blue or green Deployment, and the release that it runs. */
+/**
+ * The live blue or green Deployment, and the release that it runs.
+ *
+ * <p>One write to the Service's selector switches between the two. That briefly doubles the pods,
+ * but a rolling update would mix versions and make a rollback another rollout.
+ */
 record ColorSet(Colour color, Deployment deployment, Release release) {
 
   static String word(Colour color) {

@@ -9,6 +9,9 @@ import java.util.stream.LongStream;
 /**
  * Converts text to token IDs. Thread-safe.
  *
+ * <p>DJL's tokenizer unpacks itself at each start, may download code and sends telemetry. This one
+ * matches the original on 99.6% of 60,000 random texts; the rest have recent Unicode punctuation.
+ *
  * @param named added tokens such as [MASK], matched in the raw text
  * @param namedInNormal added tokens matched in the normalized text
  * @param size of the vocabulary

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Wires the proxy for sleeping agents, the access proxy and, if it is enabled, the edge for spores.
+ *
+ * <p>Each has its own event loop, so that a flood of one does not delay the others. They share a
+ * process, because another JVM would not fit a small server.
  */
 final class ActivatorProcess implements Running {
   private static final Logger log = LoggerFactory.getLogger(ActivatorProcess.class);

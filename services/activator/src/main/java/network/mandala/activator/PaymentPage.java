@@ -5,7 +5,11 @@ import java.util.Locale;
 import network.mandala.http.Json;
 import network.mandala.proxy.ErrorResponse;
 
-/** The 402 response, as HTML or JSON. All foreign text is escaped. */
+/**
+ * The 402 response, as HTML or JSON. All foreign text is escaped.
+ *
+ * <p>The page is public, so it omits the balance.
+ */
 final class PaymentPage {
   private static final String HAPPENED =
       "This project has used up its balance and is suspended. Its data is kept.";

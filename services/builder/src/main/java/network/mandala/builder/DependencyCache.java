@@ -22,6 +22,9 @@ import network.mandala.registry.artifact.SourceRefused;
  * What package managers downloaded in earlier builds of the project: an artifact in the project's
  * own part of the registry, unpacked before dependencies are installed and stored again when they
  * have brought anything new. It is a convenience: no fault of it fails a build.
+ *
+ * <p>A volume would pin builds to one node, appear on the bill, and be cleaned by two builds at
+ * once. In return, of two parallel builds only the later one's additions survive.
  */
 final class DependencyCache {
   static final String ARTIFACT_TYPE = "application/vnd.mandala.build-cache.v1";

@@ -14,6 +14,9 @@ import network.mandala.registry.template.CacheRecords;
  * Dependencies that were installed before, as images of the base and one layer in the project's
  * part of the registry. The image of a program is made on such a one, whether it was there or had
  * to be made: so both have the same digest.
+ *
+ * <p>Projects share only the layers of the provider's {@code build.sharedCacheProject}, because
+ * tenants can write into their own caches.
  */
 final class DependencyLayers {
   private static final String TYPE = "application/vnd.mandala.dependencies.v1";

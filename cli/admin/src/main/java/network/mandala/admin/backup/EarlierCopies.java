@@ -16,6 +16,11 @@ import network.mandala.registry.layout.ImageLayout;
  * The copies of volumes in an installation's stored backups. A new backup takes over the newest
  * good copy of each volume that it could not copy, and a partly good one that is newer, so deleting
  * old backups never costs those copies.
+ *
+ * <p>Keeping the older backup instead would let one tenant hold on to everybody's data. A copy in
+ * which only a SQLite database is doubtful stays beside the good one, because its other files may
+ * be months newer. SQLite's backup API is not used, because it needs a writable mount and room for
+ * a second copy.
  */
 record EarlierCopies(Map<BackupFolder, BackupManifest> backups) {
   static final EarlierCopies NONE = new EarlierCopies(Map.of());

@@ -17,6 +17,9 @@ import java.util.Optional;
  * The time that the operator last saw, which tells every process whether the clock has jumped. An
  * outage looks the same, and nobody could save anything during it either.
  *
+ * <p>The time is stored, because all clocks of a server agree, and a monotonic one does not outlast
+ * a reboot.
+ *
  * @param pausedUntil before then, nothing is deleted for its age
  */
 public record ClockRecord(Instant seenAt, Instant pausedUntil) {

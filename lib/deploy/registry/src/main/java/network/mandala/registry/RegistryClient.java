@@ -22,6 +22,9 @@ import network.mandala.registry.RegistryFault.Kind;
 /**
  * One registry, as one user. Every failure is a {@link RegistryFault}. Thread-safe; keeps tokens
  * for as long as it lives.
+ *
+ * <p>No library fits. jib-core pushes no artifacts, and downloads base layers that could be
+ * mounted. oras-java-sdk mounts nothing, reports no progress, bounds no read and adds 16 MB.
  */
 public final class RegistryClient implements AutoCloseable {
   private static final int PAGE = 100;

@@ -15,7 +15,13 @@ import java.util.function.Function;
 import network.mandala.http.Json;
 import network.mandala.p2p.Connection.Refused;
 
-/** A {@link Host} that is a child process. */
+/**
+ * A {@link Host} that is a child process.
+ *
+ * <p>Maven Central has no maintained libp2p. The child asks its parent to judge each message, so
+ * the protocol exists only in Java. Unlike a sidecar, a child starts in the same way for the
+ * market, {@code mvp-node} and the command line.
+ */
 public final class P2pProcess implements Host {
   /** For what the program does without the network. */
   private static final Duration LOCAL_CALL = Duration.ofSeconds(30);

@@ -38,6 +38,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes a fetched plan into its Agent, and keeps the Agents of the other services and of previews.
+ *
+ * <p>The plan goes into the spec, because the activator, billing and earlier releases read only
+ * that.
  */
 public record GitWriter(KubernetesClient client) {
   private static final Logger log = LoggerFactory.getLogger(GitWriter.class);

@@ -19,7 +19,11 @@ import network.mandala.proxy.HttpHead.Field;
 import network.mandala.proxy.ProxyServer;
 import network.mandala.runtime.ConnectionShares;
 
-/** Takes a request from its head to its answer. What is not served fails with a {@link Refusal}. */
+/**
+ * Takes a request from its head to its answer. What is not served fails with a {@link Refusal}.
+ *
+ * <p>The proxy answers CORS preflights itself, or they would be free calls.
+ */
 final class AccessExchange {
   private final AgentDirectory directory;
   private final Clock clock;

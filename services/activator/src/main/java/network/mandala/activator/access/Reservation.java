@@ -14,6 +14,10 @@ import network.mandala.access.AccessApi.Held;
 /**
  * Money that the ledger holds for some calls, and their signed receipts. A call {@link #begin}s,
  * then {@link #succeed}s or {@link #fail}s, and {@link #end}s when its answer is sent. No I/O.
+ *
+ * <p>Receipts are signed with the hold, because the response carries one and the proxy has no key.
+ * They are handed out in order, so a settlement is just a count, which any replica can accept
+ * repeatedly. In return, a receipt alone does not prove a charge.
  */
 final class Reservation {
   private final Call call;

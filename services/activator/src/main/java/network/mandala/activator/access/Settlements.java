@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Tells the bridge what has become of each reservation, until it has heard or the hold has expired.
  * A call is charged only after its answer was sent, unless that takes minutes.
+ *
+ * <p>An endless stream is charged before its end, or none that outlasts its hold would be paid.
+ * Nothing is refunded, because a dead proxy cannot say which streams it had open.
  */
 final class Settlements {
   private static final Logger log = LoggerFactory.getLogger(Settlements.class);

@@ -19,6 +19,9 @@ import network.mandala.crds.metadata.LabelKeys;
 /**
  * The pods of tenants and the Services of agents, by address. They are watched only once they are
  * needed, so an installation without protected agents pays nothing. Thread-safe.
+ *
+ * <p>An address that two running pods list is refused. If an address is reused before either pod's
+ * status arrives, it counts as the old pod's.
  */
 public final class Callers implements AutoCloseable {
   private static final long PAGE = 200;

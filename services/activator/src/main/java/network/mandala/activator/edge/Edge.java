@@ -12,7 +12,12 @@ import network.mandala.proxy.ProxyServer;
 import network.mandala.runtime.ConnectionShares;
 import network.mandala.runtime.telemetry.OtlpExport;
 
-/** Listens for requests to spores, and passes them on. */
+/**
+ * Listens for requests to spores, and passes them on.
+ *
+ * <p>Each ingress controller strips prefixes in its own way, and none gives Mycelium's headers,
+ * errors and counters.
+ */
 public final class Edge implements AutoCloseable {
 
   private final Routes routes;

@@ -17,6 +17,9 @@ import network.mandala.runtime.http.Refusal;
 /**
  * Links passkeys to identity keys. Challenges are signed rather than stored, so that asking for
  * one, which anybody may, writes nothing.
+ *
+ * <p>A passkey cannot sign BRC-103 requests, so it only opens a session, and its identity key holds
+ * the roles.
  */
 public final class Passkeys {
   private static final int MOST = 20;

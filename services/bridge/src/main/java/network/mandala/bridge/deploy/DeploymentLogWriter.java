@@ -10,7 +10,12 @@ import network.mandala.crds.agent.Agent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the progress of deployments. Every replica does so; the database drops duplicates. */
+/**
+ * Logs the progress of deployments. Every replica does so; the database drops duplicates.
+ *
+ * <p>It polls, because the bridge may not watch all Agents. So a state between two polls goes
+ * unreported.
+ */
 public final class DeploymentLogWriter {
   private static final Logger log = LoggerFactory.getLogger(DeploymentLogWriter.class);
 

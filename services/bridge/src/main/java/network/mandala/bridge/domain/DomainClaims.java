@@ -9,7 +9,12 @@ import network.mandala.domain.HostName;
 import network.mandala.domain.ProofSearch;
 import network.mandala.runtime.http.Refusal;
 
-/** Grants verified domains to projects and releases them. The operator verifies them again. */
+/**
+ * Grants verified domains to projects and releases them. The operator verifies them again.
+ *
+ * <p>The bridge does not watch other projects' Agents, so a unique key in its table gives each host
+ * to one project. A host moves only when the new proof exists and the old one is gone.
+ */
 public final class DomainClaims {
   private final ProofSearch proofs;
   private final JdbiDomains domains;

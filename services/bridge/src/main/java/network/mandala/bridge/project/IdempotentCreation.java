@@ -10,6 +10,10 @@ import network.mandala.runtime.http.Refusal;
 /**
  * Creates one usable project for a request, however often it fails and is repeated. Every route
  * that creates a project comes through here.
+ *
+ * <p>A project that is not ready in time is kept. Deleting it would need the operator, whose
+ * absence is the usual cause, and would close an account that may hold welcome credit. A retry
+ * resumes a failed creation, but two identical concurrent requests create two projects.
  */
 public final class IdempotentCreation {
   private final ProjectCreation creation;

@@ -12,6 +12,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes projects. The operator removes the namespace and images and closes the account; ledger
  * entries stay. The bridge's own rows go last.
+ *
+ * <p>That order leaves nothing running unbilled.
  */
 public final class ProjectRemoval {
   private static final Logger log = LoggerFactory.getLogger(ProjectRemoval.class);

@@ -19,6 +19,9 @@ import network.mandala.identity.bsv.Nonce;
  * <p>Layout: format (1 byte), expiry (5, seconds), random (8), length of the peer's nonce (1), that
  * nonce, padding, MAC (32). The MAC also covers the peer's identity key. The length is a multiple
  * of 3, because published clients decode two concatenated Base64 nonces. Nothing in it is secret.
+ *
+ * <p>Any replica can open a session, and nothing is stored. Replay protection needs one insert per
+ * request, which is why sessions last only 15 minutes.
  */
 public final class Sessions {
   /** What a peer may choose. Published clients send 48 bytes, others 32. */

@@ -33,7 +33,12 @@ import network.mandala.tenant.service.data.DataGuard;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts uploads. They are stored in the registry and database, so any replica can apply them. */
+/**
+ * Accepts uploads. They are stored in the registry and database, so any replica can apply them.
+ *
+ * <p>One conditional update accepts an upload, which can be repeated until then. The last accepted
+ * one wins, and the registry's cleanup removes the others.
+ */
 public final class Uploads implements Scratch {
   private static final Logger log = LoggerFactory.getLogger(Uploads.class);
 

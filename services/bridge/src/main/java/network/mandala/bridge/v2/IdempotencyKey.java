@@ -11,7 +11,12 @@ import network.mandala.http.Json;
 import network.mandala.identity.Sha256;
 import network.mandala.tenant.service.SecretSource;
 
-/** The header by which a client says that a request is the same as one before. */
+/**
+ * The header by which a client says that a request is the same as one before.
+ *
+ * <p>IDs and new secrets are derived from it and the caller, so a lost response can be repeated
+ * without being stored, until the key {@code sessions} is rotated.
+ */
 final class IdempotencyKey {
   static final String NAME = "Idempotency-Key";
   static final int MAX_LENGTH = 200;

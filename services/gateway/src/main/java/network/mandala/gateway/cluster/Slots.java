@@ -19,6 +19,10 @@ import network.mandala.inference.RunnerLoad;
 /**
  * The slots of one Runner's pods, with a bounded queue. The waiting project with the fewest running
  * calls goes next, round-robin on ties, so that none starves. Thread-safe.
+ *
+ * <p>The gateway picks the pod, because a Service would queue calls at one while another idles.
+ * Each replica counts only its own calls, which saves two SQL statements per call. No threshold on
+ * CPU or memory bounds the load, because a working model uses all of both.
  */
 final class Slots {
   private static final long COOLDOWN_NANOS = 5_000_000_000L;

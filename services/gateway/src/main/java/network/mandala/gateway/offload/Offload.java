@@ -19,7 +19,12 @@ import network.mandala.gateway.telemetry.Tracing;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.inference.client.RunnerClient;
 
-/** Finds peers for signed calls that get no local slot. Thread-safe. */
+/**
+ * Finds peers for signed calls that get no local slot. Thread-safe.
+ *
+ * <p>Peers are named, because an auction's bids bind nobody, and a router would show the prompt to
+ * unknown parties. A peer's prices are compared, but not enforced.
+ */
 public final class Offload {
   private final OffloadSettings settings;
   private final Pools pools;

@@ -22,6 +22,8 @@ import java.util.zip.GZIPOutputStream;
 /**
  * The logs of a project's ended containers, as the binary data of one ConfigMap. Pure.
  *
+ * <p>A ConfigMap is small, but needs no further server, and RBAC already guards it.
+ *
  * @param entries gzip in Base64, under {@code EXPIRY_AGENT_POD_ATTEMPT}; so the oldest sorts first
  */
 public record LogArchive(Map<String, String> entries) {

@@ -15,6 +15,9 @@ import network.mandala.http.Json;
 /**
  * Compares where an agent's data is before and after a push, setting, commit or rollback. Pure.
  *
+ * <p>The admission webhook does not compare, because a consent would have to be stored in the
+ * Agent, and GitOps would repeat it.
+ *
  * @param before the Agent as it is
  * @param dropped the volume and the databases that it no longer has
  * @param hidden the folders that no longer show their files, although the volume stays

@@ -7,7 +7,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.mandala.ledger.audit.AuditReport.Finding;
 
-/** Bounds the live tables. Any number of processes may archive at once, and die at any moment. */
+/**
+ * Bounds the live tables. Any number of processes may archive at once, and die at any moment.
+ *
+ * <p>Archives stay in the ledger's database, because a bucket needs setup, and a second volume
+ * cannot share a transaction or a backup's snapshot. Payments are not archived, so their
+ * idempotency keys never expire.
+ */
 public interface Archiver {
   /** The least that stays live: rates and hourly history read only live rows. */
   Duration LEAST_KEPT = Duration.ofDays(3);

@@ -16,6 +16,9 @@ import org.jdbi.v3.core.ConnectionFactory;
 /**
  * Gives out connections only to the recorded ledger. Each is checked before its first use, because
  * a server that is replaced ends them all, and again every few seconds. Thread-safe.
+ *
+ * <p>A lost ledger is thus an outage, which every process already survives, and no feature can miss
+ * the check. The processes stay ready meanwhile, or the upgrade that makes a new volume would fail.
  */
 final class JdbiCheckedConnections implements ConnectionFactory {
   private static final Duration TRUSTED_FOR = Duration.ofSeconds(5);

@@ -5,7 +5,11 @@ import network.mandala.accounting.money.Network;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.database.LedgerDatabase;
 
-/** Queues the funding of project keys. Each key is funded once. */
+/**
+ * Queues the funding of project keys. Each key is funded once.
+ *
+ * <p>Without a UTXO index nobody knows what a key has left, and a guess should not drain a balance.
+ */
 public final class Fundings {
   private final LedgerDatabase database;
   private final long satoshis;

@@ -7,6 +7,9 @@ import network.mandala.wallet.chain.BroadcastStatus;
 /**
  * Decides a wallet transaction's next state from its broadcast status.
  *
+ * <p>A stored transaction never changes, so sending it again is safe. Its inputs are never freed
+ * because the network is silent.
+ *
  * @param nextCheck when the network is to be asked again; empty: never
  * @param attempts how often the network was asked without a final answer; while it is rejected: how
  *     often it was

@@ -36,6 +36,9 @@ import network.mandala.text.PlainText;
 /**
  * Buys a job on the network. The offer carries only a salted hash of the prompt; the prompt goes to
  * one provider at a time, and at most one receipt is acknowledged.
+ *
+ * <p>Gossip cannot keep a secret. The provider does not fetch the prompt, because buyers are
+ * usually behind NAT.
  */
 public final class Buyer {
   private static final int MAX_BIDS = 16;

@@ -39,6 +39,9 @@ import network.mandala.tenant.service.push.PlannedSpec;
 /**
  * Runs the command line's push where the source is not: for a template, an upload, a repository or
  * an image.
+ *
+ * <p>So the plan that a browser shows is the one that is applied. It reads no image or repository,
+ * because a tenant could then make the bridge call any host.
  */
 record DeployService(Scope scope) implements Deploys {
   private static final String NAME = "[a-z]([a-z0-9-]{0,38}[a-z0-9])?";

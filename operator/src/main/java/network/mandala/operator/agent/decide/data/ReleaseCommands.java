@@ -28,6 +28,8 @@ import network.mandala.operator.reconcile.Problem;
 /**
  * Reads {@code status.releaseCommands}, newest first. It outlives the Jobs, so that a command runs
  * once for a release and its data. Pure.
+ *
+ * <p>A one-time service is its own release command, so it has the same record.
  */
 public final class ReleaseCommands {
 

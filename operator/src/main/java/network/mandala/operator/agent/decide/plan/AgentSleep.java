@@ -22,6 +22,10 @@ import network.mandala.operator.reconcile.Labels;
 /**
  * Decides when an agent sleeps, from the time of its last request. It keeps no other state, so
  * restarts of the operator do not matter.
+ *
+ * <p>The operator marks the Lease and reads it again before it stops pods. So a request either
+ * keeps the pods alive, or sees the mark and waits. The clocks of the operator and the activator
+ * must agree to within the idle time.
  */
 public final class AgentSleep {
 

@@ -7,7 +7,12 @@ import network.mandala.operator.agent.decide.observed.Observed;
 import network.mandala.operator.capacity.DiskRoom;
 import network.mandala.operator.reconcile.Problem;
 
-/** Holds back the builds and new volumes of an agent for which the provider has no room. Pure. */
+/**
+ * Holds back the builds and new volumes of an agent for which the provider has no room. Pure.
+ *
+ * <p>The disk is overcommitted, because most volumes stay far below their size. The plan holds new
+ * work back, because a refused write would also keep the running release from scaling or waking.
+ */
 public final class DiskGate {
   private DiskGate() {}
 

@@ -28,7 +28,12 @@ import network.mandala.operator.reconcile.PodProblem;
 import network.mandala.operator.reconcile.PodTemplates;
 import network.mandala.operator.reconcile.Problem;
 
-/** What {@code spec.egress} makes of an agent's objects, whichever release runs. */
+/**
+ * What {@code spec.egress} makes of an agent's objects, whichever release runs.
+ *
+ * <p>The list belongs to no release, so no rollback widens it. Pods wait until the proxy's second
+ * port is closed to them, whatever {@code network.awaitPolicies} says.
+ */
 public final class EgressPlan {
 
   private EgressPlan() {}

@@ -31,6 +31,9 @@ import network.mandala.operator.reconcile.Labels;
  *
  * <p>Clients create an immutable Secret for each value. The agent adopts it, and prunes it when no
  * spec, listed release or pod references it.
+ *
+ * <p>So a client needs only the right to create, and can change one value without reading the
+ * others. A rollback uses today's secrets, so that a revoked token does not return.
  */
 public final class AgentSecrets {
 

@@ -25,6 +25,8 @@ import network.mandala.operator.reconcile.Hashes;
  * The credentials that a release's pods get. They are not part of the release: whichever one serves
  * restarts with those in force, and no release command runs for it. Pure.
  *
+ * <p>A password must change at once, whereas a release may wait or fail.
+ *
  * @param secrets replace the release's own secret variables
  * @param passwords changes whenever a database that it uses has started with a new password
  */

@@ -16,6 +16,9 @@ import network.mandala.operator.agent.decide.observed.AgentNames;
  * The objects that route an agent through the activator: a Service in the agent's namespace, since
  * an Ingress can name no other and an HTTPRoute would need a ReferenceGrant, and the Lease that
  * records the last request.
+ *
+ * <p>The Service has no selector, because Traefik refuses {@code ExternalName}. So the ingress
+ * controller must connect to endpoints, and not to a Service's virtual address.
  */
 public final class ActivatorObjects {
 

@@ -8,7 +8,12 @@ import network.mandala.crds.agent.Storage;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.decide.observed.AgentNames;
 
-/** The claim of an agent's volume. */
+/**
+ * The claim of an agent's volume.
+ *
+ * <p>It has no owner. Otherwise a foreground deletion, which GitOps tools use, would delete it
+ * before the operator could act.
+ */
 public final class AgentVolume {
 
   private AgentVolume() {}

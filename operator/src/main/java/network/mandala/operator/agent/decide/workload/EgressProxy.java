@@ -34,6 +34,9 @@ import network.mandala.pricing.Shares;
 /**
  * The objects of an agent's egress proxy. It has a pod of its own, because a sidecar would share
  * its network rights with the program.
+ *
+ * <p>A shared proxy would hold everybody's secrets. The program ships in the activator's image,
+ * which every installation has.
  */
 public record EgressProxy(
     AgentNames agent, AgentSettings settings, List<String> hosts, List<HiddenSecret> secrets) {

@@ -10,7 +10,14 @@ import java.util.stream.Stream;
 import network.mandala.source.detect.Engine;
 import network.mandala.source.detect.KnownImages;
 
-/** Decides what becomes of each service of a Compose file. */
+/**
+ * Decides what becomes of each service of a Compose file.
+ *
+ * <p>A file is rewritten only where that is certain, because its author tried it as written. So a
+ * template's databases run from their images: only a guess could tell which variables hold their
+ * logins. A one-time service is no release command, because that would skip its image's entry point
+ * and take another service's variables.
+ */
 final class ComposeRoles {
 
   /** What a service is to the application. */

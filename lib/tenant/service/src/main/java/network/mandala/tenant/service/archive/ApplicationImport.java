@@ -33,6 +33,9 @@ import network.mandala.tenant.service.portable.Renaming;
 /**
  * Creates the agents of an archive stopped, loads them, and starts them. It writes nothing until
  * all is checked, and repeating it goes on safely from any step.
+ *
+ * <p>An import that replaces an agent keeps the Agent, and so its domains and certificates, but
+ * ends its releases. No earlier code can then run on the loaded data, not even by a rollback.
  */
 public record ApplicationImport(
     ProjectApi project, DataPods pods, Steps steps, Consumer<String> progress) {
