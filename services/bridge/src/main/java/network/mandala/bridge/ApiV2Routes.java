@@ -70,7 +70,7 @@ final class ApiV2Routes {
         new BillingResource(services.ledger, tokens),
         new TransferResource(tenants, store, services.uploads, tokens, clock),
         new ExportResource(
-            tenants, services.actors, services.exportDownloads, services.replicas, tokens),
+            tenants, services.actors, services.exportDownloads, services.replicas, tokens, clock),
         new ProviderResource(
             new ProviderReports(client, services.ledger, revenue, services.version, clock),
             store,

@@ -115,7 +115,9 @@ class ExportDownloadIT {
         .isEqualTo(Files.size(file))
         .isGreaterThan(LARGE_BYTES);
     assertThat(status.path("hiddenSecrets")).map(JsonNode::asText).containsExactly("TOKEN");
-    assertThat(export.open(other).statusCode()).isEqualTo(409);
+    var again = export.open(other);
+    assertThat(again.statusCode()).isEqualTo(409);
+    assertThat(again.headers().firstValue("content-type")).contains("application/problem+json");
     assertThat(OneOff.of(shop.agent())).isEmpty();
     assertThat(shop.post(shop.owner, "operations/project.changes", Map.of()).body().toString())
         .contains("agent.export", "agent shop")
@@ -217,6 +219,20 @@ class ExportDownloadIT {
     assertThat(OneOff.of(shop.agent())).isEmpty();
     assertThat(neverOpened.open(bridge).statusCode()).isEqualTo(409);
     assertThat(shop.ask(bridge.stranger("a5"), "shop", PASSPHRASE).status()).isEqualTo(201);
+  }
+
+  @Test
+  void itsUrlsExpireAtEveryReplica() throws Exception {
+    var export = new Shop("a9", 0).export();
+    export.awaitState("waiting");
+
+    SKIPPED_MINUTES.addAndGet(301);
+    try {
+      assertThat(export.open(other).statusCode()).isEqualTo(404);
+      assertThat(export.status().path("status").asInt()).isEqualTo(404);
+    } finally {
+      SKIPPED_MINUTES.addAndGet(-301);
+    }
   }
 
   @Test

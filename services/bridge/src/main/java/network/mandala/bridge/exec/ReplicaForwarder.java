@@ -17,9 +17,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -40,9 +38,8 @@ public final class ReplicaForwarder implements AutoCloseable {
   private static final Duration ANSWER = Duration.ofSeconds(30);
   private static final Duration LIFE = Duration.ofMinutes(1);
 
-  private static final List<String> CONTENT_HEADERS =
-      List.of("content-type", "content-disposition", "cache-control", "x-content-type-options");
-
+  private static final String DISPOSITION = "content-disposition";
+  private static final int MAX_ERROR_BYTES = 16 << 10;
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
   private static final Logger log = LoggerFactory.getLogger(ReplicaForwarder.class);
@@ -76,19 +73,24 @@ public final class ReplicaForwarder implements AutoCloseable {
     return reply.statusCode() == OK ? reply.body() : InputStream.nullInputStream();
   }
 
-  /** The other replica's reply, which is cut off if that one's is. Empty if it is gone. */
+  /**
+   * The other replica's reply, which is cut off if that one's is. Empty if it is gone. Another pod
+   * may have its address by now, so the caller must set the content type.
+   */
   public Optional<Reply> get(String replica, String target) {
     try {
       var reply = send(HttpRequest.newBuilder(at(replica, target)), BodyHandlers.ofInputStream());
-      var headers = new HashMap<String, String>();
-      for (var name : CONTENT_HEADERS) {
-        reply.headers().firstValue(name).ifPresent(value -> headers.put(name, value));
-      }
+      var headers =
+          reply
+              .headers()
+              .firstValue(DISPOSITION)
+              .map(it -> Map.of(DISPOSITION, it))
+              .orElse(Map.of());
       if (reply.statusCode() == OK) {
         return Optional.of(new Reply(OK, headers, new byte[0], out -> copy(reply.body(), out)));
       }
       try (var in = reply.body()) {
-        return Optional.of(new Reply(reply.statusCode(), headers, in.readAllBytes()));
+        return Optional.of(new Reply(reply.statusCode(), headers, in.readNBytes(MAX_ERROR_BYTES)));
       }
     } catch (IOException e) {
       log.warn("another replica does not answer: {}", e.toString());

@@ -54,16 +54,20 @@ public final class ExportDownload {
   /** A failure cuts the connection, so that the client does not take the file for whole. */
   private void write(ExportRequest request, OutputStream out) throws IOException {
     status = ExportStatus.of(ExportStatus.RUNNING, "starting");
+    var end = ExportStatus.of(ExportStatus.FAILED, "the provider had an internal error");
     try {
-      status =
+      end =
           ExportStatus.sent(
               exports.write(
                   request,
+                  RunningExport.Kind.DOWNLOAD,
                   counted(out),
                   step -> status = ExportStatus.of(ExportStatus.RUNNING, step)));
     } catch (IOException | TenantError e) {
-      status = ExportStatus.of(ExportStatus.FAILED, e.getMessage());
+      end = ExportStatus.of(ExportStatus.FAILED, e.getMessage());
       throw new IOException("the export failed", e);
+    } finally {
+      status = end;
     }
   }
 

@@ -10,6 +10,9 @@ import network.mandala.identity.HexId;
 
 /** The downloads of exports that this replica has granted, in memory only. Thread-safe. */
 public final class ExportDownloads {
+  /** How long somebody may ask for a download's status: beyond its latest end. */
+  public static final Duration LIFE = RunningExport.DOWNLOAD_TIME.plusHours(1);
+
   private static final Duration TIME_TO_BEGIN = Duration.ofMinutes(2);
 
   private final Cache<String, ExportDownload> byId =
@@ -25,7 +28,7 @@ public final class ExportDownloads {
 
   /** Returns its ID. It refuses here what it can, because a download shows no message. */
   public String add(ExportRequest request) {
-    exports.requireRoom(request.project().name());
+    exports.requireRoom(request.project().name(), RunningExport.Kind.DOWNLOAD);
     var _ = request.project().archives().export(request.agent());
     var id = HexId.random(random);
     byId.put(id, new ExportDownload(exports, request, clock.instant().plus(TIME_TO_BEGIN)));

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import network.mandala.bridge.export.RunningExport.Kind;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.tenant.api.archive.ArchivedApplication;
 import network.mandala.tenant.api.error.ErrorCode;
@@ -29,6 +30,10 @@ import org.slf4j.LoggerFactory;
 public final class Exports implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Exports.class);
   private static final int MAX_AT_ONCE = 4;
+
+  /** Their readers set their pace, so they must leave room for the two scheduled exports. */
+  private static final int MAX_DOWNLOADS = 2;
+
   private static final Duration POD_START = Duration.ofMinutes(10);
 
   /** This takes 128 MiB. The command line's 256 MiB are more than half of the default heap. */
@@ -46,18 +51,26 @@ public final class Exports implements AutoCloseable {
   }
 
   /**
-   * Writes the archive on the calling thread, which should be a virtual one. The caller audits it,
-   * and closes the stream.
+   * Writes a scheduled archive on the calling thread, which should be a virtual one. The caller
+   * audits it, and closes the stream.
    *
    * @return the description without its secrets
-   * @throws TenantError RATE_LIMITED as {@link #requireRoom} does, and then nothing was written
+   * @throws TenantError RATE_LIMITED as {@link #requireRoom(String)} does, and then nothing was
+   *     written
    * @throws IOException with words for the tenant; what was written does not open
    */
   public ArchivedApplication write(
       ExportRequest request, OutputStream out, Consumer<String> progress) throws IOException {
+    return write(request, Kind.SCHEDULED, out, progress);
+  }
+
+  ArchivedApplication write(
+      ExportRequest request, Kind kind, OutputStream out, Consumer<String> progress)
+      throws IOException {
     var project = request.project().name();
-    try (var running = enter(project, new RunningExport(request.isAllowed(), clock))) {
+    try (var running = enter(project, new RunningExport(kind, request.isAllowed(), clock))) {
       try {
+        running.requireAllowed();
         return run(request, running.watch(out), progress.andThen(_ -> running.advance()));
       } catch (IOException | RuntimeException e) {
         throw new IOException(running.whyStopped().orElseGet(() -> explain(e, request)), e);
@@ -68,14 +81,19 @@ public final class Exports implements AutoCloseable {
   }
 
   /**
-   * @throws TenantError RATE_LIMITED if an export of this project would have to wait for another
+   * @throws TenantError RATE_LIMITED if a scheduled export of this project would have to wait
    */
   public void requireRoom(String project) {
+    requireRoom(project, Kind.SCHEDULED);
+  }
+
+  void requireRoom(String project, Kind kind) {
     if (byProject.containsKey(project)) {
       throw new TenantError(
           ErrorCode.RATE_LIMITED, "another export of this project is running: wait for its end");
     }
-    if (byProject.size() >= MAX_AT_ONCE) {
+    long downloads = byProject.values().stream().filter(it -> it.kind() == Kind.DOWNLOAD).count();
+    if (byProject.size() >= MAX_AT_ONCE || (kind == Kind.DOWNLOAD && downloads >= MAX_DOWNLOADS)) {
       throw new TenantError(
           ErrorCode.RATE_LIMITED,
           "the provider is busy with other exports: try again later, or run 'mandala agent export'");
@@ -83,7 +101,7 @@ public final class Exports implements AutoCloseable {
   }
 
   private synchronized RunningExport enter(String project, RunningExport export) {
-    requireRoom(project);
+    requireRoom(project, export.kind());
     byProject.put(project, export);
     return export;
   }
@@ -130,9 +148,15 @@ public final class Exports implements AutoCloseable {
     return "the provider had an internal error";
   }
 
-  /** Stops those that have stalled, and those of tenants whose access has ended. */
+  /** Stops those that are too slow, and those of tenants whose access has ended. */
   public void stopDue() {
-    byProject.values().forEach(RunningExport::stopIfDue);
+    for (var entry : byProject.entrySet()) {
+      try {
+        entry.getValue().stopIfDue();
+      } catch (LedgerUnavailable | KubernetesClientException e) {
+        log.warn("Cannot check access to the export of {}: {}", entry.getKey(), e.getMessage());
+      }
+    }
   }
 
   @Override

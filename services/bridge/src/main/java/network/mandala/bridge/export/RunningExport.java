@@ -14,19 +14,42 @@ final class RunningExport implements AutoCloseable {
   /** In this time it must reach its next step, or write {@link #STEP_BYTES}. */
   private static final Duration STEP_TIME = Duration.ofMinutes(15);
 
+  static final Duration DOWNLOAD_TIME = Duration.ofHours(4);
   private static final int STEP_BYTES = 16 << 20;
 
+  private static final String NO_ACCESS = "the access of whoever started it has ended";
+
+  /** The caller of a scheduled export limits its time. */
+  enum Kind {
+    DOWNLOAD,
+    SCHEDULED
+  }
+
   private final Thread thread = Thread.currentThread();
+  private final Kind kind;
   private final BooleanSupplier isAllowed;
   private final Clock clock;
+  private final Instant start;
   private volatile Instant deadline;
   private volatile String whyStopped;
   private boolean isOver;
 
-  RunningExport(BooleanSupplier isAllowed, Clock clock) {
+  RunningExport(Kind kind, BooleanSupplier isAllowed, Clock clock) {
+    this.kind = kind;
     this.isAllowed = isAllowed;
     this.clock = clock;
-    deadline = clock.instant().plus(STEP_TIME);
+    start = clock.instant();
+    deadline = start.plus(STEP_TIME);
+  }
+
+  Kind kind() {
+    return kind;
+  }
+
+  void requireAllowed() throws IOException {
+    if (!isAllowed.getAsBoolean()) {
+      throw new IOException(NO_ACCESS);
+    }
   }
 
   void advance() {
@@ -53,12 +76,17 @@ final class RunningExport implements AutoCloseable {
   }
 
   void stopIfDue() {
-    if (clock.instant().isAfter(deadline)) {
+    var now = clock.instant();
+    if (kind == Kind.DOWNLOAD && now.isAfter(start.plus(DOWNLOAD_TIME))) {
+      stop(
+          "its download took more than %d hours: run 'mandala agent export'"
+              .formatted(DOWNLOAD_TIME.toHours()));
+    } else if (now.isAfter(deadline)) {
       stop(
           "it moved less than %d MiB in %d minutes: export again"
               .formatted(STEP_BYTES >> 20, STEP_TIME.toMinutes()));
     } else if (!isAllowed.getAsBoolean()) {
-      stop("the access of whoever started it has ended");
+      stop(NO_ACCESS);
     }
   }
 

@@ -2,6 +2,8 @@ package network.mandala.bridge.v2;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 import java.util.function.Function;
 import network.mandala.bridge.exec.ReplicaForwarder;
@@ -29,10 +31,12 @@ public record ExportResource(
     ActorCheck actors,
     ExportDownloads downloads,
     ReplicaForwarder replicas,
-    SignedTokens tokens) {
+    SignedTokens tokens,
+    Clock clock) {
   private static final String OPERATION = "agent.export";
   private static final String PURPOSE = "export";
   private static final String MEDIA_TYPE = "application/octet-stream";
+  private static final int OK = 200;
 
   record NewExport(
       @Size(max = 1024) @JsonPropertyDescription("At least 12 characters.") String passphrase) {}
@@ -41,6 +45,18 @@ public record ExportResource(
       @JsonPropertyDescription("Relative. It works once, and must be opened within two minutes.")
           String fileUrl,
       @JsonPropertyDescription("Relative.") String statusUrl) {}
+
+  /** It expires because it makes every replica call an address, which passes to other pods. */
+  private record Ticket(String id, String replica, Instant expiresAt) {
+    static Ticket parse(String text) {
+      var parts = text.split(" ");
+      return new Ticket(parts[0], parts[1], Instant.parse(parts[2]));
+    }
+
+    String text() {
+      return id + " " + replica + " " + expiresAt;
+    }
+  }
 
   @Route(value = "POST /v2/projects/:id/agents/:agent/exports", like = OPERATION)
   @Route.Doc(
@@ -60,7 +76,8 @@ public record ExportResource(
                 call.variable("agent"),
                 body.passphrase(),
                 actors.stillAllows(call, project, Catalog.get(OPERATION).operation().role())));
-    var url = "/v2/exports/" + tokens.seal(PURPOSE, id + " " + replicas.own());
+    var ticket = new Ticket(id, replicas.own(), clock.instant().plus(ExportDownloads.LIFE));
+    var url = "/v2/exports/" + tokens.seal(PURPOSE, ticket.text());
     return new ExportUrls(url + "/file", url);
   }
 
@@ -68,14 +85,15 @@ public record ExportResource(
   @Route.Doc("Show how far an export has come.")
   @Route.Success(body = ExportStatus.class)
   Reply getExport(Map<String, String> variables) {
-    return answer(variables.get("ticket"), "", download -> Reply.ok(download.status()));
+    return answer(
+        variables.get("ticket"), "", "application/json", download -> Reply.ok(download.status()));
   }
 
   @Route(value = "GET /v2/exports/:ticket/file", open = true)
   @Route.Doc("Download an export. If it fails, the connection is cut, and its status says why.")
   @Route.Success(text = "The archive.", media = MEDIA_TYPE, body = Object.class)
   Reply downloadExport(Map<String, String> variables) {
-    return answer(variables.get("ticket"), "/file", ExportResource::file);
+    return answer(variables.get("ticket"), "/file", MEDIA_TYPE, ExportResource::file);
   }
 
   private static Reply file(ExportDownload download) {
@@ -84,19 +102,26 @@ public record ExportResource(
             .take()
             .orElseThrow(() -> Problem.conflict("The URL was used or has expired: export again"));
     return Reply.streamed(MEDIA_TYPE, content)
-        .with("content-disposition", "attachment; filename=\"%s\"".formatted(download.fileName()))
-        .with("cache-control", "no-store")
-        .with("x-content-type-options", "nosniff");
+        .with("content-disposition", "attachment; filename=\"%s\"".formatted(download.fileName()));
   }
 
-  private Reply answer(String ticket, String rest, Function<ExportDownload, Reply> here) {
-    var idAndReplica =
-        tokens.open(PURPOSE, ticket).orElseThrow(ExportResource::unknown).split(" ", 2);
-    var reply =
-        idAndReplica[1].equals(replicas.own())
-            ? downloads.find(idAndReplica[0]).map(here)
-            : replicas.get(idAndReplica[1], "/v2/exports/" + ticket + rest);
-    return reply.orElseThrow(ExportResource::unknown);
+  private Reply answer(
+      String sealed, String rest, String mediaType, Function<ExportDownload, Reply> here) {
+    var ticket =
+        tokens
+            .open(PURPOSE, sealed)
+            .map(Ticket::parse)
+            .filter(it -> clock.instant().isBefore(it.expiresAt()))
+            .orElseThrow(ExportResource::unknown);
+    var found =
+        ticket.replica().equals(replicas.own())
+            ? downloads.find(ticket.id()).map(here)
+            : replicas.get(ticket.replica(), "/v2/exports/" + sealed + rest);
+    var reply = found.orElseThrow(ExportResource::unknown);
+    return reply
+        .with("content-type", reply.status() == OK ? mediaType : Problem.MEDIA_TYPE)
+        .with("cache-control", "no-store")
+        .with("x-content-type-options", "nosniff");
   }
 
   private static Refusal unknown() {
