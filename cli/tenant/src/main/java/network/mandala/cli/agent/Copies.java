@@ -1,5 +1,6 @@
 package network.mandala.cli.agent;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -136,18 +137,22 @@ final class Copies {
         whole.deleteData());
   }
 
-  /** Projects of one name may be on different networks, so a copy is checked by its own entry. */
+  /** Projects of one name may be on different networks, so its bridge's entries come first. */
   private static Manifest manifestOf(Copy copy, Manifest whole) {
-    var own = entriesAt(whole, copy.url(), copy.project());
-    return own.isEmpty()
-        ? whole
-        : new Manifest(
-            whole.version(),
-            whole.services(),
-            whole.links(),
-            own,
-            whole.placements(),
-            whole.notes());
+    if (whole == null) {
+      return null;
+    }
+    var entries =
+        whole.deployments().stream()
+            .sorted(Comparator.comparing(it -> !url(it).equals(copy.url())))
+            .toList();
+    return new Manifest(
+        whole.version(),
+        whole.services(),
+        whole.links(),
+        entries,
+        whole.placements(),
+        whole.notes());
   }
 
   /**

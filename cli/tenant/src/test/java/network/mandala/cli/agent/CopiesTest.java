@@ -1,6 +1,7 @@
 package network.mandala.cli.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -17,8 +18,9 @@ import network.mandala.cli.connection.FolderLinks.Copy;
 import network.mandala.cli.connection.FolderLinks.Link;
 import network.mandala.cli.connection.FolderLinks.Origin;
 import network.mandala.crds.project.Network;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectSpec;
 import network.mandala.tenant.api.request.PushFlags;
-import network.mandala.tenant.service.folder.PushPlan;
 import network.mandala.tenant.service.folder.PushRequest;
 import network.mandala.tenant.service.folder.SourceFolder;
 import network.mandala.terminal.Console;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CopiesTest {
+  private static final String ID = "0123456789abcdef0123456789abcdef";
   private static final Copy EAST = new Copy("east", "https://east.test", "demo", List.of("shop"));
   private static final Copy WEST = new Copy("west", "https://west.test", "demo", List.of("shop"));
   private static final Link BOTH = new Link("demo", "shop", List.of(EAST, WEST), Origin.PROVIDERS);
@@ -146,9 +149,30 @@ class CopiesTest {
     var anywhere = Copies.part(shop("'projectID': 'demo', 'network': 'testnet'"), WEST);
 
     for (var part : List.of(west, anywhere)) {
-      assertThatThrownBy(() -> PushPlan.requireNetwork(part.manifest(), "demo", Network.MAIN))
+      assertThatThrownBy(() -> requireNetwork(part, Network.MAIN))
           .hasMessageContaining("wants project demo on testnet");
     }
+  }
+
+  @Test
+  void aCopyThatIsChosenByItsIdIsCheckedAgainstTheEntryOfItsBridge() throws IOException {
+    var request =
+        shop(
+            "'projectID': 'demo', 'MandalaCloudURL': 'https://east.test', 'network': 'mainnet'}, {'provider': 'mandala', 'network': 'testnet', "
+                + AT_WEST);
+
+    var part = Copies.part(request, new Copy("west", WEST.url(), ID, WEST.agents()));
+
+    assertThatCode(() -> requireNetwork(part, Network.TEST)).doesNotThrowAnyException();
+    assertThatThrownBy(() -> requireNetwork(part, Network.MAIN))
+        .hasMessageContaining("wants project demo on testnet");
+  }
+
+  private static void requireNetwork(PushRequest part, Network actual) {
+    var project = new Project();
+    project.getMetadata().setName(ID);
+    project.setSpec(new ProjectSpec("demo", actual, null, null, null, null, null, null));
+    part.plan().requireNetwork(part.manifest(), project);
   }
 
   @Test

@@ -101,13 +101,19 @@ class PushPlanTest {
 
   @Test
   void theNetworkOfTheProjectMustBeTheOneOfTheManifest() {
-    assertThatThrownBy(() -> PushPlan.requireNetwork(ONE, "shop", Network.MAIN))
+    assertThatThrownBy(() -> requireNetwork("shop", Network.MAIN))
         .hasMessageContaining("on testnet, but it is on mainnet");
-    assertThatCode(() -> PushPlan.requireNetwork(ONE, "shop", Network.TEST))
-        .doesNotThrowAnyException();
-    assertThatCode(() -> PushPlan.requireNetwork(ONE, "demo", Network.MAIN))
+    assertThatCode(() -> requireNetwork("shop", Network.TEST)).doesNotThrowAnyException();
+    assertThatCode(() -> requireNetwork("demo", Network.MAIN))
         .as("the entry is about another project")
         .doesNotThrowAnyException();
+  }
+
+  private static void requireNetwork(String name, Network actual) {
+    var project = new Project();
+    project.getMetadata().setName(name);
+    project.setSpec(new ProjectSpec(name, actual, null, null, null, null, null, null));
+    PushPlan.of(ONE, name, null, PushFlags.NONE).requireNetwork(ONE, project);
   }
 
   @ParameterizedTest

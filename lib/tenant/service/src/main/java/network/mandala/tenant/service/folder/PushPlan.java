@@ -3,7 +3,6 @@ package network.mandala.tenant.service.folder;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
 import network.mandala.manifest.Deployment;
 import network.mandala.manifest.Link;
@@ -61,31 +60,31 @@ public record PushPlan(String project, List<Item> agents, List<String> notes) {
     return new PushPlan(chosen, agents, notes(manifest, chosen));
   }
 
-  /** At a bridge, a project has an ID and a name. The manifest and the push may use either. */
+  /**
+   * What a project of the wrong network would cost is not what was agreed to. At a bridge, a
+   * project has an ID and a name. The manifest's first deployment with either one counts.
+   */
   public void requireNetwork(Manifest manifest, Project found) {
-    Stream.of(project, found.getMetadata().getName(), found.getSpec().displayName())
-        .filter(word -> manifest != null && manifest.deploymentTo(word).isPresent())
-        .findFirst()
-        .ifPresent(word -> requireNetwork(manifest, word, found.getSpec().network()));
-  }
-
-  /** What a project of the wrong network would cost is not what was agreed to. */
-  public static void requireNetwork(Manifest manifest, String project, Network network) {
+    if (manifest == null) {
+      return;
+    }
+    var words =
+        Stream.of(project, found.getMetadata().getName(), found.getSpec().displayName()).toList();
     var actual =
-        switch (network) {
+        switch (found.getSpec().network()) {
           case MAIN -> "mainnet";
           case TEST -> "testnet";
         };
-    manifest
-        .deploymentTo(project)
-        .map(Deployment::network)
-        .filter(wanted -> !wanted.isEmpty() && !wanted.equals(actual))
+    manifest.deployments().stream()
+        .filter(it -> it.isOurs() && words.contains(it.project()))
+        .findFirst()
+        .filter(it -> !it.network().isEmpty() && !it.network().equals(actual))
         .ifPresent(
-            wanted -> {
+            it -> {
               throw new TenantError(
                   ErrorCode.INVALID,
                   "the manifest wants project %s on %s, but it is on %s: correct network in deployments, or push to another project"
-                      .formatted(project, wanted, actual));
+                      .formatted(it.project(), it.network(), actual));
             });
   }
 
