@@ -29,7 +29,6 @@ import network.mandala.cli.agent.AgentWaiter;
 import network.mandala.cli.agent.ArtifactUpload;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.exec.HeldPod;
-import network.mandala.cli.exec.PodShell;
 import network.mandala.cli.runner.RunnerWaiter;
 import network.mandala.crds.agent.DatabaseRequestState;
 import network.mandala.crds.agent.DatabaseState;
@@ -76,6 +75,7 @@ import network.mandala.tenant.api.view.Variable;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
 import network.mandala.tenant.client.TokenConnection;
+import network.mandala.tenant.service.exec.CommandPipe;
 import network.mandala.tenant.service.portable.Renaming;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.OutputFormat;
@@ -474,7 +474,7 @@ class TenantContractIT {
     try (var pod = new HeldPod(project, "till", Engine.REDIS)) {
       var out = new ByteArrayOutputStream();
       pod.await(CONSOLE, TIMEOUT)
-          .pipe(List.of("printenv", "DATABASE_HOST"), PodShell.Input.NONE, out);
+          .pipe(List.of("printenv", "DATABASE_HOST"), CommandPipe.Input.NONE, out);
       assertThat(out).hasToString("till-redis\n");
     }
     var id = databases.rotate("till", Engine.REDIS);

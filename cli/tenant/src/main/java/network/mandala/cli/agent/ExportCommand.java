@@ -68,11 +68,7 @@ final class ExportCommand implements Runnable {
 
   private void report(Console console, ArchivedApplication application, long bytes) {
     var agents = application.agents().stream().map(ArchivedAgent::name).toList();
-    var hidden =
-        application.agents().stream()
-            .flatMap(agent -> agent.secrets().missing().stream())
-            .distinct()
-            .toList();
+    var hidden = application.missingSecrets();
     application.notes().forEach(note -> console.progress("note: " + PlainText.line(note)));
     if (!hidden.isEmpty()) {
       console.progress(

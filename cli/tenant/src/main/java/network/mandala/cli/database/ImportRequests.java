@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import network.mandala.cli.exec.PodShell;
 import network.mandala.tenant.api.request.Engine;
+import network.mandala.tenant.service.exec.CommandPipe;
 
 /** Runs the steps of an import in one-off pods and Jobs. */
 record ImportRequests(DatabaseRequests requests, Dump dump, boolean canStageAgain)
@@ -69,7 +69,7 @@ record ImportRequests(DatabaseRequests requests, Dump dump, boolean canStageAgai
     var answer = new ByteArrayOutputStream();
     try (var pod = requests.tools()) {
       pod.await(requests.console(), requests.reference().timeout())
-          .pipe(DatabaseRequests.tool("discard", List.of(dump)), PodShell.Input.NONE, answer);
+          .pipe(DatabaseRequests.tool("discard", List.of(dump)), CommandPipe.Input.NONE, answer);
     }
     // An older operator says nothing. Of its restores, only PostgreSQL's is atomic.
     return answer.size() == 0

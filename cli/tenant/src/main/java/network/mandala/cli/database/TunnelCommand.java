@@ -14,6 +14,7 @@ import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.exec.PodShell;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Engine;
+import network.mandala.tenant.service.exec.CommandPipe;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
@@ -48,7 +49,7 @@ final class TunnelCommand implements Runnable {
             new DatabaseRequests(at.project(reference.project()), reference, console).tools()) {
       var shell = pod.await(console, reference.timeout());
       var inside = new ByteArrayOutputStream();
-      shell.pipe(List.of("printenv", "DATABASE_URL"), PodShell.Input.NONE, inside);
+      shell.pipe(List.of("printenv", "DATABASE_URL"), CommandPipe.Input.NONE, inside);
       var url =
           inside
                   .toString(UTF_8)

@@ -13,11 +13,6 @@ import network.mandala.terminal.Console;
  * @param pod null for the agent's newest ready one
  */
 public record PodShell(ProjectApi project, String agent, String pod) {
-  /** Writes a command's standard input. */
-  public interface Input extends CommandPipe.Input {
-    Input NONE = _ -> {};
-  }
-
   /** With the streams of this process. Returns the exit code. */
   public int run(List<String> command, boolean terminal, Console console) {
     try (var session = project.api().exec(project.name(), agent, pod, command, terminal)) {
@@ -30,7 +25,8 @@ public record PodShell(ProjectApi project, String agent, String pod) {
   }
 
   /** As {@link CommandPipe#run}. */
-  public String pipe(List<String> command, Input input, OutputStream output) throws IOException {
+  public String pipe(List<String> command, CommandPipe.Input input, OutputStream output)
+      throws IOException {
     return new CommandPipe(project, agent, pod).run(command, input, output);
   }
 }

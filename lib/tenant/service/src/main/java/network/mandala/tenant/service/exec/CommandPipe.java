@@ -30,6 +30,8 @@ public record CommandPipe(ProjectApi project, String agent, String pod) {
 
   /** Writes a command's standard input. */
   public interface Input {
+    Input NONE = _ -> {};
+
     void writeTo(OutputStream out) throws IOException;
   }
 
