@@ -13,6 +13,7 @@ enum Key {
       "mandala-network-key",
       "You become a new peer, without reputation, and tenants must accept it"),
   SESSIONS("mandala-bridge-session", "Clients begin new sessions automatically"),
+  /** Backups omit it, because no stored data depends on it. */
   ACCESS("mandala-access", "Agents with members or a price can answer 503 during the restarts"),
   DATABASE(
       "mandala-ledger", "Requests that need the ledger can fail until their process has restarted"),

@@ -21,7 +21,8 @@ record BlobUpload(
 
   /**
    * The part size of the registry's S3 driver. Another size could leave it a part below 5 MiB, and
-   * it would then copy the whole upload at each chunk.
+   * it would then copy the whole upload at each chunk. A chunk needs 1.4 Mbit/s to arrive within
+   * Traefik's default read timeout of 60 seconds.
    */
   private static final long CHUNK_BYTES = 10 << 20;
 

@@ -10,7 +10,10 @@ import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.database.LedgerUnavailable;
 import org.jdbi.v3.core.Handle;
 
-/** How far audits came without findings. Losing a cursor only makes the next audit longer. */
+/**
+ * How far audits came without findings. Losing a cursor only makes the next audit longer. A cursor
+ * is not signed, so a change to an older row is found only by archiving or by a full audit.
+ */
 public final class JdbiAuditCursors {
   private JdbiAuditCursors() {}
 

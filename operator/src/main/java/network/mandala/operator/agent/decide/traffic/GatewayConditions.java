@@ -16,7 +16,11 @@ import network.mandala.operator.config.GatewayRef;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Problem;
 
-/** What the Gateway's listeners and its verdicts on HTTPRoutes mean for an agent's conditions. */
+/**
+ * What the Gateway's listeners and its verdicts on HTTPRoutes mean for an agent's conditions. A
+ * missing listener is only reported: the Gateway is the provider's, and Traefik 3.7 lacks
+ * ListenerSets.
+ */
 public record GatewayConditions(ObservedTraffic observed) {
 
   /**
