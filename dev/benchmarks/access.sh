@@ -2,6 +2,7 @@
 # Measures one agent as public, for members, and paid from another project's balance, in turns and through the ingress controller:
 # requests a second over CONNECTIONS (16), and the p50 over one connection. ROUNDS (3) of SECONDS_EACH (5) follow WARM_UP_ROUNDS (2).
 # Needs the cluster of ./mandala up, go and jq; takes about six minutes. Fails only if a request gets another status than 200.
+# The proxy is one more hop on the same cores. Runs differ widely, and calls are slower until the JIT compiler has warmed up.
 set -euo pipefail
 # shellcheck source=dev/benchmarks/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"

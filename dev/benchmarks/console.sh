@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Measures frames while the console scrolls long lists, beside the same rows all drawn. Needs Chromium, and no cluster.
+# The API's answers are made up, and the log grows while it scrolls.
 set -euo pipefail
 # shellcheck source=dev/benchmarks/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"

@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # Measures mandala agent push of small programs with dependencies, each in a new project; then the same push again, and the deletion.
 # Needs the cluster of ./mandala up. RUNS=3 by default. Asserts nothing.
+# The first run on a new cluster is slower, so report it apart. About a third of the build pod's time passes between its steps: they are
+# init containers, and the kubelet looks once a second whether one has ended.
 set -euo pipefail
 # shellcheck source=dev/benchmarks/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"

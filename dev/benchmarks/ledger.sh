@@ -4,6 +4,9 @@
 #        ledger.sh million    a million windows that two processes bring at the same time: fails unless each is charged once (minutes)
 #        ledger.sh year       the live size, the archives and the hourly audit through a simulated year (minutes)
 #        ledger.sh calls      how much a million paid calls grow the ledger; CALLS and RATE (25 a second) change the load (minutes)
+# The size of paid calls is the growth of all tables and indexes before archiving, without a binary log. A million calls stay under 100 MB only if a
+# batch has 29 calls on average, for which one key must call at least 17 times a second at each replica of the proxy, and the agent must answer at once.
+# The live size of a year is the pages of tables and indexes just before archiving, without the daily costs.
 set -euo pipefail
 # shellcheck source=dev/benchmarks/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"

@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
 # Measures what the wait for its network adds to a pod's start: an agent's pod with the container "network" and without it, in turn.
 # Usage: dev/benchmarks/network-wait.sh      needs the cluster of ./mandala up; RUNS=9 by default. Asserts nothing.
+# The kubelet looks at its containers once a second. It needs one look to report the pod's address, after which kube-router writes the rules, and
+# another to notice that the wait has ended. No init container can avoid them. Kubernetes 1.37 looks at once after a start, which should save the
+# first: https://github.com/kubernetes/kubernetes/pull/137362
 set -euo pipefail
 # shellcheck source=dev/benchmarks/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"

@@ -8,6 +8,11 @@
 # LAYOUT            the folder of an operator image, to compare versions (default: this checkout's)
 # OPERATOR          a command to run in place of the image, such as a full JDK with a profiler
 # PATIENCE          the longest wait without progress (10m)
+#
+# The peer has no releases, finalizers or Events, and compares a hash where the operator compares each field. A change is one write for it, and five
+# for the operator. The table's medians leave out the first creation after the operator's start. Burst and large run without quota admission,
+# priority and fairness, and the controller manager.
+# By async-profiler, no function uses more than 3% of the operator's CPU. OkHttp, HTTP/1.1, other executors and huge pages save no more than runs differ.
 set -euo pipefail
 SELF=$(readlink -f "${BASH_SOURCE[0]}")
 SOURCES=${SELF%.sh}
