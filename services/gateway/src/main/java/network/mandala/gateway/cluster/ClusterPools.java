@@ -278,6 +278,7 @@ public final class ClusterPools implements Pools {
     return slots.values().stream().map(Slots::load).reduce(RunnerLoad.NONE, RunnerLoad::plus);
   }
 
+  /** Needs no Runner: it is enough that the caches know of all that exist. */
   @Override
   public boolean isReady() {
     return runners.hasSynced() && slices.hasSynced() && keys.hasSynced();

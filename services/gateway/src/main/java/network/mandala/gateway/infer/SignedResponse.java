@@ -47,6 +47,7 @@ final class SignedResponse {
             // An extension: routers allow unknown fields, and the signature covers them.
             .put("costMsat", millisatoshis);
     if (!answer.evidence().isMissingNode()) {
+      // The peer's envelopes repeat the output, which doubles the size of the response.
       metering.set("offloaded", answer.evidence());
     }
     return "{\"response\":%s,\"metering\":%s}"

@@ -31,7 +31,10 @@ final class CallResponder {
   private static final Logger log = LoggerFactory.getLogger(CallResponder.class);
   private static final int ID_LENGTH = 16;
 
-  /** Proxies end a response that is silent for a minute. */
+  /**
+   * Proxies end a response that is silent for a minute. A disconnect shows only when something is
+   * sent, so a withheld answer that ends before the next comment is charged in full.
+   */
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(15);
 
   private final ModelCall call;

@@ -121,6 +121,8 @@ final class App {
 
   /**
    * An update neither starts a stopped version nor copies a single instance, which may hold state.
+   * A machine on which such an update fails therefore serves less than its share, which hinders
+   * scaling until it is fixed or stopped.
    */
   private Share activeShare(Share share, OtherMachines others) {
     if (activeMaxInstances == 0) {

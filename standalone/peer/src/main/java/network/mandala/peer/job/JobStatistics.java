@@ -17,17 +17,21 @@ public final class JobStatistics {
   public enum Counter {
     JOBS_SUBMITTED,
     JOBS_ACCEPTED,
+    /** Offers and jobs that were refused for load or a full queue. */
     JOBS_REJECTED,
     JOBS_THROTTLED,
     JOBS_DEFERRED,
     JOBS_COMPLETED,
+    /** Includes timeouts. */
     JOBS_FAILED,
     JOBS_CANCELLED,
+    /** Jobs that reached the model. */
     INFERENCES_EXECUTED,
     INFERENCES_FAILED,
     TOTAL_TOKENS_PROCESSED,
     TOTAL_THROTTLE_DELAY_MS,
     MEMORY_CLEANUPS,
+    /** Jobs that started after waiting 30 seconds, which had raised their priority. */
     STARVATION_PREVENTIONS
   }
 

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 public final class Mounts {
   /**
    * Programs, libraries, name resolution, the time zone and CA certificates, but no private keys.
+   * If the machine replaces a file such as resolv.conf, only new sandboxes see the change.
    */
   public static final List<Path> SYSTEM =
       Stream.of(
