@@ -25,9 +25,6 @@ import network.mandala.prometheus.Samples;
  * Compares the problems that the operator reports with the stored incidents, and adds a notice to
  * the outbox in the transaction that opens or closes one. Any number of replicas may run.
  *
- * <p>A problem ends only while the operator reports that it knows all agents, because silence is no
- * recovery.
- *
  * @param operator the matchers of the operator's series; may be empty
  */
 public record IncidentRun(

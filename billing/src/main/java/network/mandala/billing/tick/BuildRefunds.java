@@ -30,8 +30,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gives back what build attempts cost that failed through the provider's fault. Their usage is
- * charged like any other, because the operator's verdict can come long after its windows. Crashes
- * and concurrent runs are safe, because each attempt has one idempotency key. Not thread-safe.
+ * charged like any other, because the operator's verdict can come long after its windows. The
+ * credit is an ordinary adjustment, so receipts stay as they are. The verdict must rest only on
+ * what a tenant cannot provoke. Crashes and concurrent runs are safe, because each attempt has one
+ * idempotency key. Not thread-safe.
  */
 public final class BuildRefunds implements Runnable {
 

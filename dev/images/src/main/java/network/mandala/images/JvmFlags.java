@@ -6,9 +6,6 @@ import java.util.stream.Stream;
 /**
  * How the virtual machines of our processes start. All have the optimizing compiler: only its code
  * uses the processor's instructions for AES and SHA, without which TLS moves 25 MB/s.
- *
- * <p>The ahead-of-time class cache halves the start time without the reflection lists of a native
- * image. It is not reproducible, so an image's tag is the hash of its inputs.
  */
 public final class JvmFlags {
   /** Of every process. The heap follows the container's limit. */

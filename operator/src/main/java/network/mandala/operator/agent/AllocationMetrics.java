@@ -22,8 +22,8 @@ import network.mandala.operator.telemetry.VolumeCapacities;
  * Metrics for billing on what tenants reserve: volume sizes, and the devices and confidential VMs
  * of running pods. Only these series have object names as labels; billing needs them.
  *
- * <p>kube-state-metrics would count the GPUs of pending pods. Volumes count by their claimed size,
- * because many kinds, such as K3s' local-path, report no usage.
+ * <p>kube-state-metrics would count the GPUs of pending pods. By default, billing charges volumes
+ * by their claimed size, because many kinds, such as K3s' local-path, report no usage.
  */
 final class AllocationMetrics implements MultiCollector {
 

@@ -29,11 +29,11 @@ import network.mandala.operator.reconcile.RestrictedSecurityContext;
  * <p>The pod runs in the project's build namespace with its own user namespace. Tenant code can
  * only pull base images. It leaves an image in a folder, which the last step treats as untrusted.
  *
- * <p>Its steps run without a seccomp profile, which the project's own namespace forbids, and a
- * shared namespace could neither limit nor bill one project. buildah isolates steps with {@code
- * chroot}, because {@code CAP_SYS_ADMIN} would need Pod Security {@code privileged}, and be
- * dangerous on clusters that silently drop {@code hostUsers}. Owner references cannot cross
- * namespaces, so the Agent's finalizer deletes these Jobs.
+ * <p>The container of buildah has no seccomp profile, which the project's own namespace would
+ * refuse. One build namespace for all could neither limit nor bill a project. buildah isolates
+ * steps with {@code chroot}, because {@code CAP_SYS_ADMIN} would need Pod Security {@code
+ * privileged}, and be dangerous on clusters that silently drop {@code hostUsers}. Owner references
+ * cannot cross namespaces, so the Agent's finalizer deletes these Jobs.
  */
 final class UserNamespaceBuildJob {
   private static final Quantity TEMPORARY_FILES = Quantity.parse("64Mi");

@@ -86,6 +86,7 @@ final class BundleImage {
     }
   }
 
+  /** No agent's name has an underscore, so no agent's repository collides with it. */
   private Reference sources(BundleKey key) {
     return new Reference(installation.host(), key.project() + "/spore_bundles/source", "");
   }

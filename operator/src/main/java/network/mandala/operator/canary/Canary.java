@@ -30,9 +30,7 @@ import org.slf4j.LoggerFactory;
  * the same path as any tenant's change. Thread-safe.
  *
  * <p>A controller can hang in a healthy process, so liveness fails if the change is not reconciled
- * in time. A failed write does not count, because a restart would not help. The canary has its own
- * field manager, because the SDK's finalizer patch removes the operator's other fields. A deleted
- * canary stays away for ten minutes, so that it cannot block an uninstall.
+ * in time.
  */
 public final class Canary implements AutoCloseable {
 

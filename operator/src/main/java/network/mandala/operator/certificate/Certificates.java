@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Orders ACME certificates in the background, with at most one order per host. Only the leader may
- * order. Thread-safe.
+ * Orders ACME certificates in the background, with at most one order per host. Hosts share no
+ * certificate, because one misdirected domain would fail them all. Only the leader may order.
+ * Thread-safe.
  */
 public final class Certificates implements AutoCloseable {
 

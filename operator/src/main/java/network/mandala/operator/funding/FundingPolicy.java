@@ -13,7 +13,8 @@ import network.mandala.operator.config.FundingSettings;
  * Decides when a project is suspended and resumed. The two thresholds differ, so a balance near one
  * of them does not cause flapping.
  *
- * <p>A daily limit leaves {@code Funded} true, so that time never counts toward deleting volumes.
+ * <p>A daily limit leaves {@code Funded} true, so the time at that limit never counts toward
+ * deleting volumes.
  *
  * @param terms of the project
  * @param settings of the provider

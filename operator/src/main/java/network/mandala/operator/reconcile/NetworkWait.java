@@ -28,7 +28,8 @@ import network.mandala.operator.config.OperatorConfig;
  *
  * <p>A wrapper around the program would start sooner, but a tenant's mounts could replace it, and a
  * shell could be opened beside it. With a webhook, no pod would start while the operator is down.
- * With a server of ours to try, one tenant's flood could stop everybody's starts.
+ * The program probes the kubelet and the API server, because one tenant's flood of a server of ours
+ * could stop everybody's starts.
  *
  * @param awaitsPolicies false if it waits only for databases
  */

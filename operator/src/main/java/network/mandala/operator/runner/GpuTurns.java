@@ -27,7 +27,8 @@ import network.mandala.crds.runner.SleepPhase;
  * Lets runners that may sleep take turns on GPUs: for each one that waits, one that has had its
  * turn falls asleep early. Every reconcile comes to the same choice. Pure.
  *
- * <p>Kubernetes preempts only pods of a lower priority, and never for a quota.
+ * <p>Preemption would not do, because Kubernetes preempts only pods of a lower priority, and never
+ * for a quota.
  *
  * @param members those with the same kind of GPU, the observed runner among them
  */

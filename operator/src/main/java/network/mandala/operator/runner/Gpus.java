@@ -12,9 +12,10 @@ import network.mandala.pricing.PodShape;
 /**
  * The resource names and node labels of each GPU vendor.
  *
- * <p>llama.cpp uses them through Vulkan: one image of 140 MB serves NVIDIA, AMD and Intel, and
- * Mesa's software device can test it. CUDA and ROCm each need a gigabyte for one vendor. In return,
- * Vulkan is somewhat slower on NVIDIA, and nodes need the driver's graphics libraries.
+ * <p>The runner image of llama.cpp uses every GPU through Vulkan: one image of 140 MB serves
+ * NVIDIA, AMD and Intel, and Mesa's software device can test it. CUDA and ROCm each need a gigabyte
+ * for one vendor. In return, Vulkan is somewhat slower on NVIDIA, and nodes need the driver's
+ * graphics libraries.
  */
 final class Gpus {
 

@@ -14,7 +14,9 @@ import network.mandala.operator.reconcile.Problem;
 
 /**
  * Admits bundles signed by a key that the provider trusts, or by a key or Sigstore identity that
- * the project trusts for this app and time. Revocation also stops running bundles.
+ * the project trusts for this app and time. Revocation also stops running bundles. A signer is
+ * never both a key and an identity, so an older client that drops the identity leaves an invalid
+ * signer instead of a laxer one.
  */
 final class SignerPolicy {
 

@@ -20,10 +20,6 @@ import network.mandala.registry.Digest;
 /**
  * What the installation of a program's dependencies depends on. It is decided before anything of
  * the tenant has run. Where a script may run meanwhile, its result may depend on anything.
- *
- * <p>For pip, checksums do not tell wheels from sources, so the build first asks for wheels only.
- * Before it falls back to sources, it deletes a random token, which package code cannot recreate.
- * The result is cached only if that token survives.
  */
 sealed interface DependencyInstall {
 

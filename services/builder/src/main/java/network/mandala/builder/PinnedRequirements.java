@@ -13,7 +13,8 @@ import network.mandala.registry.Digest;
 /**
  * A requirements.txt in which each package has its version and its checksums, as {@code pip-compile
  * --generate-hashes} and {@code uv export} write it. Whatever pip might understand in another way
- * is not taken for one.
+ * is not taken for one. Checksums do not tell wheels from sources, so the build first asks for
+ * wheels only.
  */
 final class PinnedRequirements {
   private static final int MOST_BYTES = 8 * 1024 * 1024;

@@ -19,8 +19,7 @@ import network.mandala.registry.layout.ImageLayout;
  *
  * <p>Keeping the older backup instead would let one tenant hold on to everybody's data. A copy in
  * which only a SQLite database is doubtful stays beside the good one, because its other files may
- * be months newer. SQLite's backup API is not used, because it needs a writable mount and room for
- * a second copy.
+ * be months newer.
  */
 record EarlierCopies(Map<BackupFolder, BackupManifest> backups) {
   static final EarlierCopies NONE = new EarlierCopies(Map.of());

@@ -31,8 +31,8 @@ import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.RestoreAnnotations;
 
 /**
- * Creates the saved objects while the operator is stopped. An object that an interrupted run has
- * created is completed. One instance per restore.
+ * Creates the saved objects while the operator is stopped, because it would give a Project a new
+ * ID. An object that an interrupted run has created is completed. One instance per restore.
  */
 final class ResourceImport {
   /** The statuses that are about one object: bad, too large, or invalid. */

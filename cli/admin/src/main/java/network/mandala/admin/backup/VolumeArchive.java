@@ -16,7 +16,11 @@ import network.mandala.text.ShellWords;
  */
 record VolumeArchive(List<String> report) {
 
-  /** Prints the folder as a compressed tar archive. It needs Perl, and GNU's tar and find. */
+  /**
+   * Prints the folder as a compressed tar archive. It needs Perl, and GNU's tar and find. It copies
+   * SQLite databases under their file locks, because SQLite's backup API needs a writable mount and
+   * room for a second copy.
+   */
   static String script(String folder) {
     return "cd %s && LC_ALL=C exec perl -e %s"
         .formatted(ShellWords.quote(folder), ShellWords.quote(VolumeTools.packer()));

@@ -6,12 +6,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mandala.runtime.config.KeyHistory;
 
-/**
- * What the steps of rotations do to the data of a Secret. Pure.
- *
- * <p>Earlier installation keys stay in a field that Helm does not manage, so that a rollback cannot
- * drop them.
- */
+/** What the steps of rotations do to the data of a Secret. Pure. */
 final class KeyEdits {
   static final String KEY = "key";
 

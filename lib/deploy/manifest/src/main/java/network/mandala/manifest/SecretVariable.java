@@ -16,8 +16,6 @@ import network.mandala.crds.reference.SecretKey;
  * {@code spec.secretEnv} names. Equal values have equal names, so that writing one twice is writing
  * it once, and another value is another release.
  *
- * <p>The name is a keyed hash, so that nobody who sees it can test guesses.
- *
  * @param value never in a message
  */
 public record SecretVariable(String agent, String name, String value) {

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * The form of a secret that a template asks for by a name such as {@code SERVICE_HEX_64_SEAL}. The
- * names and forms are Coolify's.
+ * names and forms are Coolify's. The operator reads the form from the name, so an Agent needs no
+ * further field.
  *
  * @param length in characters, but in bytes for REALBASE64
  */

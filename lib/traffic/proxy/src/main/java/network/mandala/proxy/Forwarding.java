@@ -21,10 +21,10 @@ import org.slf4j.LoggerFactory;
  * Passes one request to an origin, and its answer back: connect, send, relay, close. The first two
  * steps may be tried again, with another origin, while {@link #mayRepeat} holds.
  *
- * <p>{@code vertx-http-proxy} 5.2.3 buffers a whole WebSocket or HTTP/1.0 stream for a client that
- * reads nothing. It also drops the body of a refused upgrade, and turns a public response with
- * {@code Expires: 0} into a 502. Vert.x itself upgrades only a GET, drops a request's trailers, and
- * turns interim responses other than 103 into 100.
+ * <p>It does not use {@code vertx-http-proxy}, whose version 5.2.3 buffers a whole WebSocket or
+ * HTTP/1.0 stream for a client that reads nothing. That library also drops the body of a refused
+ * upgrade, and turns a public response with {@code Expires: 0} into a 502. Vert.x itself upgrades
+ * only a GET, drops a request's trailers, and turns interim responses other than 103 into 100.
  */
 public final class Forwarding implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Forwarding.class);

@@ -22,8 +22,7 @@ import java.util.concurrent.TimeUnit;
  * Opens HTTP/1.1 connections to the programs behind the proxy.
  *
  * <p>Outside the access proxy, each connection carries one request, so no request meets a
- * connection that a stopping pod is closing. The access proxy reuses one for only a second, because
- * common servers keep idle connections longer than that.
+ * connection that a stopping pod is closing.
  */
 public final class Origins {
   private static final int CONNECT_MILLIS = 2_000;

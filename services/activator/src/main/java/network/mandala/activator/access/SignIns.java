@@ -19,12 +19,7 @@ import network.mandala.access.SignInCookies.Begun;
 import network.mandala.http.Json;
 import network.mandala.proxy.HttpHead.Field;
 
-/**
- * Sends a browser to the console, and gives it a cookie when it returns.
- *
- * <p>All agents are one site to a browser, so {@code SameSite} protects nothing. The cookie counts
- * only for same-origin requests and navigations.
- */
+/** Sends a browser to the console, and gives it a cookie when it returns. */
 record SignIns(Bridge bridge, CheckLimits limits) {
 
   Future<Outcome> begin(IncomingCall call, Target target, String returnTo) {

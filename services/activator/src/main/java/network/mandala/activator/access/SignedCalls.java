@@ -23,11 +23,7 @@ import network.mandala.proxy.HttpHead;
 import network.mandala.proxy.HttpHead.Field;
 import network.mandala.runtime.ConnectionShares;
 
-/**
- * Calls of BRC-104 clients. The bridge verifies each, takes its payment and signs its answer.
- *
- * <p>An agent's own 402 becomes a 502, or AuthFetch would pay whatever the agent asks.
- */
+/** Calls of BRC-104 clients. The bridge verifies each, takes its payment and signs its answer. */
 final class SignedCalls {
   private static final int MAX_HANDSHAKE_BYTES = 32 * 1024;
   private static final Duration FOR_A_BODY = Duration.ofMinutes(1);

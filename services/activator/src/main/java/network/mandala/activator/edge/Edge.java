@@ -15,8 +15,8 @@ import network.mandala.runtime.telemetry.OtlpExport;
 /**
  * Listens for requests to spores, and passes them on.
  *
- * <p>Each ingress controller strips prefixes in its own way, and none gives Mycelium's headers,
- * errors and counters.
+ * <p>The ingress controller cannot do this, because each one strips prefixes in its own way, and
+ * none gives Mycelium's headers, errors and counters.
  */
 public final class Edge implements AutoCloseable {
 

@@ -12,11 +12,7 @@ import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.proxy.Endpoint;
 
-/**
- * Reads EndpointSlices. An entry without an address or a port is left out.
- *
- * <p>A Service would not do, because it falls back to terminating pods.
- */
+/** Reads EndpointSlices. An entry without an address or a port is left out. */
 public final class Endpoints {
 
   /** Selects slices managed by Kubernetes; a handwritten one could point anywhere. */

@@ -4,10 +4,8 @@ import java.util.function.Supplier;
 import network.mandala.runtime.http.Reply;
 
 /**
- * Records each change before it runs.
- *
- * <p>A later record would be missing after a crash. If the record cannot be written, the change is
- * refused. Bodies are not kept, because they hold secrets.
+ * Records each change before it runs, because a later record would be missing after a crash. Bodies
+ * are not kept, because they hold secrets.
  */
 @FunctionalInterface
 public interface Audit {

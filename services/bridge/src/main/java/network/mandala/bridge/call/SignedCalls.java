@@ -154,6 +154,7 @@ public record SignedCalls(
   private Settled settled(
       SettleSigned message, Caller caller, Function<Settle, Optional<CallReceipt>> receiptOf) {
     var answer = message.answer();
+    // AuthFetch would pay whatever the agent asks.
     if (answer.status() == 402) {
       release(message);
       throw CallRefusals.of(

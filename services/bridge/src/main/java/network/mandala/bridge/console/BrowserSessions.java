@@ -19,8 +19,6 @@ import network.mandala.runtime.http.Reply;
 /**
  * Begins, renews and checks sessions. Nothing is cached, so one that is ended ends on every
  * replica.
- *
- * <p>A session cannot start another, or it would never end.
  */
 public final class BrowserSessions {
   /** Of one identity. One more ends the least recently used. */

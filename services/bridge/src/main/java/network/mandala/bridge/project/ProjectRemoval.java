@@ -11,9 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes projects. The operator removes the namespace and images and closes the account; ledger
- * entries stay. The bridge's own rows go last.
- *
- * <p>That order leaves nothing running unbilled.
+ * entries stay. The bridge's own rows go last, so that nothing keeps running unbilled.
  */
 public final class ProjectRemoval {
   private static final Logger log = LoggerFactory.getLogger(ProjectRemoval.class);

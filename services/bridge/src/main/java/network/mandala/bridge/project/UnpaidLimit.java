@@ -14,9 +14,6 @@ import network.mandala.runtime.http.Refusal;
 /**
  * Bounds the projects that await their first deposit, of all keys together. Each replica counts for
  * itself, so several can exceed it by what they create in the same moment. Thread-safe.
- *
- * <p>A project with any money is never deleted. It stops counting after its lifetime, or one
- * satoshi per project would close sign-up forever.
  */
 public final class UnpaidLimit {
   /** One in so many may have a namespace. */

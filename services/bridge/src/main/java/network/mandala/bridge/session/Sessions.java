@@ -21,7 +21,7 @@ import network.mandala.identity.bsv.Nonce;
  * of 3, because published clients decode two concatenated Base64 nonces. Nothing in it is secret.
  *
  * <p>Any replica can open a session, and nothing is stored. Replay protection needs one insert per
- * request, which is why sessions last only 15 minutes.
+ * request, which is why sessions are short.
  */
 public final class Sessions {
   /** What a peer may choose. Published clients send 48 bytes, others 32. */

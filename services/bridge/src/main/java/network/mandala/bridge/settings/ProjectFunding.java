@@ -15,7 +15,8 @@ import network.mandala.wallet.spend.Fundings;
 
 /**
  * Gives projects wallet keys and requests their funding. The key is stored before the Project
- * refers to it, and every step can be retried.
+ * refers to it, and every step can be retried. It is a Secret, because encrypting it in the
+ * database would only move the problem to another key.
  */
 public final class ProjectFunding implements ProjectKeyring {
   private static final int KEY_BYTES = 32;

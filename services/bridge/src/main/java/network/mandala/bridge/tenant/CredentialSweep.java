@@ -21,9 +21,6 @@ import network.mandala.tenant.service.ProjectCredentials;
  * Revokes the credentials whose parents ended in a way that did not revoke them: the provider
  * edited the Project, an earlier release removed the member, or a replica died between its two
  * writes.
- *
- * <p>Members are in the Project and credentials in the ledger. Whoever writes either then reads
- * both, so of two simultaneous requests at least one sees the other.
  */
 public final class CredentialSweep {
   private final KubernetesClient client;

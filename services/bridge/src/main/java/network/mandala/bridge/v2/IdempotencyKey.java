@@ -15,7 +15,7 @@ import network.mandala.tenant.service.SecretSource;
  * The header by which a client says that a request is the same as one before.
  *
  * <p>IDs and new secrets are derived from it and the caller, so a lost response can be repeated
- * without being stored, until the key {@code sessions} is rotated.
+ * without being stored. The secrets change when the key {@code sessions} is rotated.
  */
 final class IdempotencyKey {
   static final String NAME = "Idempotency-Key";

@@ -3,8 +3,6 @@ package network.mandala.identity.spore;
 /**
  * The one form that a bundle has as a ZIP (APPNOTE 6.3, sections 4.3 and 4.4): two entries, nothing
  * in between, no extra fields, no comments, no times.
- *
- * <p>Entries are not compressed, because deflate's output depends on the version of zlib.
  */
 final class BundleLayout {
   static final String MANIFEST = "manifest.json";

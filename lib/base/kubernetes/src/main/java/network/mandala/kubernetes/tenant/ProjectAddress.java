@@ -51,7 +51,9 @@ public record ProjectAddress(String label, boolean isMain) {
   }
 
   /**
-   * The suffix is random and no part of the ID, which a tenant can steer by its idempotency key.
+   * The suffix is random and no part of the ID, which a tenant can steer by its idempotency key. If
+   * a restore loses a label, a new project of the same name draws it with a chance of 1 in
+   * 1,728,000.
    *
    * @param displayName may be null
    */

@@ -23,9 +23,6 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 /**
  * Saves a plan into the text of the file. What was read or guessed becomes a comment, so that it
  * keeps following the source. The person's own lines stay where they are.
- *
- * <p>The file replaces the options that earlier pushes remembered, because those are invisible and
- * would override a correction.
  */
 public final class PlanFileWriter {
   private static final String HEADER =

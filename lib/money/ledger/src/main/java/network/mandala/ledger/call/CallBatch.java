@@ -12,8 +12,8 @@ import network.mandala.identity.Sha256;
  * from the batch's {@link #summary}, and signatures are deterministic, so the ledger can give out
  * the very receipts that callers got without storing them. Pure.
  *
- * <p>The signatures alone would fill a disk. The range is in the {@code callId}, so earlier
- * releases audit and archive a batch like any call.
+ * <p>Even their signatures alone would fill a disk. In return, listing calls needs the private
+ * keys.
  *
  * @param terms has the ID of the hold's first call, the price of one, and the share of call {@code
  *     from}

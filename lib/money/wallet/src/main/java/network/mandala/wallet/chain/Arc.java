@@ -13,7 +13,7 @@ import java.util.function.Function;
  * Broadcasts transactions through ARC ({@code /v1/tx}) or its successor Arcade ({@code /tx}),
  * detected on first use. The extended format lets the service check scripts, sums and fees.
  *
- * <p>Not every ARC reads BEEF version 2.
+ * <p>BEEF is not sent, because not every ARC reads its version 2.
  */
 public final class Arc implements AutoCloseable {
   /** ARC rejects longer waits. */

@@ -8,7 +8,10 @@ import network.mandala.identity.Sha256;
 import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.identity.bsv.WalletKey;
 
-/** Pay to public key hash (P2PKH), the only script type that the bridge executes. */
+/**
+ * Pay to public key hash (P2PKH), the only script type that the bridge executes. Others are left to
+ * ARC, so the test mode, which has no ARC, refuses them.
+ */
 final class PublicKeyHash {
   private static final int LENGTH = 25;
   private static final int KEY = 33;

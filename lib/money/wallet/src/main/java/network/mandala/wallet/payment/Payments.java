@@ -14,15 +14,7 @@ import network.mandala.wallet.chain.WalletKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Wires payment processing.
- *
- * <p>A signed payment is checked and stored before it is broadcast, so it survives any crash. If
- * ARC is silent the bridge answers 202, because clients that see an error pay again. Only ARC
- * executes scripts other than P2PKH, so {@code trusted-test} refuses those. An earlier installation
- * key can be paid only for its own payment requests, or its thief could get credit and take the
- * payment back.
- */
+/** Wires payment processing. */
 public final class Payments {
   private static final Logger log = LoggerFactory.getLogger(Payments.class);
 

@@ -18,6 +18,9 @@ import network.mandala.wallet.chain.WalletKeys;
 /**
  * Accepts payments. An interrupted one resumes on retry or through {@link DuePayments}, and yields
  * the same ledger entry.
+ *
+ * <p>A payment is stored before it is broadcast, so it survives any crash. If ARC is silent, the
+ * payment is pending and no error, because clients that see an error pay again.
  */
 public final class TopUps {
   private static final Duration MAX_WAIT = Duration.ofSeconds(25);

@@ -24,7 +24,8 @@ import network.mandala.operator.reconcile.SchedulerMessage;
 
 /**
  * The Jobs that work on data: release commands, backups and restores. Each is created suspended,
- * recorded in its Agent, and only then resumed. So no crash can make one run twice. Pure.
+ * recorded in its Agent, and only then resumed. So no crash can make one run twice. A started
+ * request is marked in an annotation, because other backup tools drop statuses. Pure.
  */
 public final class DataJobs {
   /** Selects them among the Jobs of a namespace. */

@@ -31,8 +31,8 @@ import network.mandala.operator.reconcile.Problem;
 /**
  * What {@code spec.egress} makes of an agent's objects, whichever release runs.
  *
- * <p>The list belongs to no release, so no rollback widens it. Pods wait until the proxy's second
- * port is closed to them, whatever {@code network.awaitPolicies} says.
+ * <p>The list belongs to no release, so no rollback widens it. Pods wait until their policy closes
+ * the proxy's probe port to them, whatever {@code network.awaitPolicies} says.
  */
 public final class EgressPlan {
 

@@ -11,7 +11,10 @@ import network.mandala.crds.agent.AgentSpec;
 import network.mandala.operator.agent.decide.observed.AgentNames;
 import network.mandala.operator.reconcile.Hashes;
 
-/** The environment of a release: an immutable Secret whose name changes with its contents. */
+/**
+ * The environment of a release: an immutable Secret whose name changes with its contents. So
+ * rollouts and rollbacks only compare names, and the kubelet need not watch it.
+ */
 public final class EnvironmentSecret {
 
   private static final int NAME_DIGITS = 8;

@@ -33,9 +33,6 @@ import network.mandala.operator.reconcile.Conditions;
 /**
  * The newest good backups of an agent's data, and whether they are too old. The age decides, so a
  * cause that nobody has foreseen raises the alarm too. Pure.
- *
- * <p>{@code BackupOverdue} is {@code True} for trouble, because clients take any {@code False}
- * condition for a failed release.
  */
 record BackupStatuses(Observed observed, Instant now) {
   private static final int MAX_MESSAGE = 2500;

@@ -17,12 +17,7 @@ import network.mandala.operator.agent.decide.plan.AgentReplicas;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.Problem;
 
-/**
- * Whether an agent is behind the access proxy, and whether its live routes are.
- *
- * <p>An agent becomes public in steps some seconds apart: the Service gets its pods back, then
- * loses the activator, and then gets the routes.
- */
+/** Whether an agent is behind the access proxy, and whether its live routes are. */
 public final class AgentAccess {
 
   private AgentAccess() {}

@@ -17,10 +17,9 @@ import network.mandala.operator.reconcile.Labels;
 /**
  * The Services of an agent and its frontend. Port 80 maps to the first container port.
  *
- * <p>Calls within a project reach a protected agent through the activator: the first port then
- * targets a name that no pod has, and the operator's EndpointSlice supplies the activator. So the
- * Service keeps its address and selector, and other ports stay direct. Public agents are left out,
- * because their first port need not speak HTTP.
+ * <p>Calls within a project reach the access proxy through the agent's own Service, which so keeps
+ * its address. Free public agents are called directly, because their first port need not speak
+ * HTTP.
  */
 public final class AgentService {
 

@@ -15,13 +15,7 @@ import network.mandala.operator.image.PullPolicy;
 import network.mandala.operator.reconcile.NetworkWait;
 import network.mandala.operator.reconcile.RestrictedSecurityContext;
 
-/**
- * Who the program of a release runs as, what it may do, and how it may write to its volumes.
- *
- * <p>A pod with a user namespace has no {@code fsGroup} unless its user is stated. After an entry
- * point's {@code chown}, the kubelet would make every file writable for the group, which PostgreSQL
- * and sshd refuse.
- */
+/** Who the program of a release runs as, what it may do, and how it may write to its volumes. */
 record PodUsers(ReleaseContent content, PodSecurity standard, SharedVolumes shared) {
 
   /** The group of the images that we build. */

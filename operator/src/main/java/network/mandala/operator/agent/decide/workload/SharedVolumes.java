@@ -15,9 +15,8 @@ import network.mandala.operator.agent.decide.release.ReleaseContent;
  * What {@code spec.sharedFolders} adds to the pods of sharers and owners.
  *
  * <p>They have one label and an affinity to it, because a claim is attached to one node and any of
- * them may start first. The scheduler waives an affinity that only the pod itself matches, so the
- * first goes anywhere and the others follow. A label for each volume would not do, because a pod
- * with several terms follows only pods that match them all.
+ * them may start first. A label for each volume would not do, because a pod with several terms
+ * follows only pods that match them all.
  *
  * @param claims the names of other agents' claims, by owner
  * @param group the same for all pods that must share a node; empty: this one need not

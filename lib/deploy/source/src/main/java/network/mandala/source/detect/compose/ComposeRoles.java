@@ -14,9 +14,9 @@ import network.mandala.source.detect.KnownImages;
  * Decides what becomes of each service of a Compose file.
  *
  * <p>A file is rewritten only where that is certain, because its author tried it as written. So a
- * template's databases run from their images: only a guess could tell which variables hold their
- * logins. A one-time service is no release command, because that would skip its image's entry point
- * and take another service's variables.
+ * template's databases run from their images, unless it asks for managed ones: only a guess could
+ * tell which variables hold their logins. A one-time service is no release command, because that
+ * would skip its image's entry point and take another service's variables.
  */
 final class ComposeRoles {
 

@@ -10,13 +10,7 @@ import network.mandala.plan.Found;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ServiceFacts;
 
-/**
- * Decides which services of a template get a URL, and what its variables for addresses hold.
- *
- * <p>{@code SERVICE_URL_NAME_3000} has no port in its value, although Coolify adds one, because no
- * URL is served at that port. Secrets keep Coolify's names, from which the operator reads their
- * forms.
- */
+/** Decides which services of a template get a URL, and what its variables for addresses hold. */
 final class TemplateUrls {
   private static final int HTTP_PORT = 80;
 

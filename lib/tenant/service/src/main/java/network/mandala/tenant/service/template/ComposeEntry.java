@@ -20,11 +20,14 @@ import network.mandala.text.PlainText;
  */
 public final class ComposeEntry implements CatalogEntry {
   private static final String FILE = "compose.yaml";
+
+  /** It goes into a plan file, because an option would not outlast the first push. */
   private static final String CLOSED =
       """
       # It is closed to the public, until you choose otherwise with 'mandala agent access'.
       firstAccess: members
       """;
+
   private static final Pattern HEADER = Pattern.compile("#\\s*+([A-Za-z]++):(.*)");
   private static final Pattern LINK = Pattern.compile("https://[!-~]{1,292}");
   private static final Pattern DENIAL = Pattern.compile("(?i)(no|not|never|false)\\b");
