@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -68,7 +69,7 @@ class RemovedDataOnTheApiServerIT {
             "removed",
             new ProjectSpec(
                 null, null, null, new Quota("16", "64Gi", "1Ti", "0", 100), null, null, null));
-    data = new RemovedData(API.client(), FieldManager.CLI, tenant.namespace());
+    data = new RemovedData(API.client(), FieldManager.CLI, tenant.namespace(), Clock.systemUTC());
   }
 
   @AfterAll

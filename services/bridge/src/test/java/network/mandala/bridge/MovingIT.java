@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
@@ -61,10 +62,12 @@ import network.mandala.registry.Manifest;
 import network.mandala.registry.PushAccess;
 import network.mandala.registry.Reference;
 import network.mandala.tenant.api.BearerToken;
+import network.mandala.tenant.api.Effect;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.archive.ArchivedAgent;
 import network.mandala.tenant.api.archive.MoveRecord;
 import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.api.request.TenantRole;
@@ -492,23 +495,120 @@ class MovingIT {
   void aDumpThatFailsAfterAWellFormedPartLetsTheOriginRunAgain() throws IOException {
     var move = new Move();
     move.dumps =
-        new DataPods() {
-          @Override
-          public Shell volume(String agent) {
-            return move.from.pods.volume(agent);
-          }
-
-          @Override
-          public Shell database(String agent, Engine engine) {
-            return new LocalPods.Local(
-                Map.of("DATABASE_TOOLS", "echo half | gzip; echo 'it went away' >&2; exit 3"));
-          }
-        };
+        withTools(
+            move.from,
+            () ->
+                new LocalPods.Local(
+                    Map.of("DATABASE_TOOLS", "echo half | gzip; echo 'it went away' >&2; exit 3")));
 
     assertThatThrownBy(move.command()::finish).hasMessageContaining("it went away");
 
     assertThat(move.from.api.agents().get("shop").getSpec().suspend()).isFalse();
     assertThat(move.to.api.agents().list()).allMatch(ImportRecord::isLoading);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"origin", "destination"})
+  void aMoveWhoseDatabaseToolsCannotStartStopsNothing(String side) throws IOException {
+    var move = new Move();
+    Supplier<DataPods.Shell> noRoom =
+        () -> {
+          throw new IllegalStateException("exceeded quota");
+        };
+    if (side.equals("origin")) {
+      move.dumps = withTools(move.from, noRoom);
+    } else {
+      move.loads = withTools(move.to, noRoom);
+    }
+
+    assertThatThrownBy(move.command()::finish).hasMessageContaining("exceeded quota");
+
+    assertThat(move.lines).doesNotContain("stopping shop");
+  }
+
+  @Test
+  void aMoveWhoseSpecChangesDuringTheFirstCopyStopsNothing() throws IOException {
+    var move = new Move();
+    move.beforeFiles = () -> move.from.merge("shop", "spec: {env: {LATE: 'yes'}}");
+
+    assertThatThrownBy(move.command()::finish).hasMessageContaining("changed meanwhile");
+
+    assertThat(move.lines).doesNotContain("stopping shop");
+  }
+
+  @Test
+  void aMoveIntoItsOwnProjectIsRefused() throws IOException {
+    var move = new Move();
+    move.to = move.from;
+
+    assertThatThrownBy(move.command()::finish)
+        .hasMessageContaining("is in that project already")
+        .hasMessageNotContaining("delete");
+  }
+
+  @Test
+  void aMoveAdmitsNoRestoreOfRemovedDataAndInItsPauseNoDatabaseShell() throws IOException {
+    var move = new Move();
+    var api = move.from.api;
+    ThrowingCallable restore = () -> api.volumes().restore("shop", Set.of());
+    Place.status(
+        API.client().resources(Agent.class).inNamespace(move.from.namespace).withName("shop"),
+        fields("status: {databases: [{name: redis}]}"));
+    api.oneOffs().holdVolume("shop", "00000001");
+    assertThatThrownBy(restore).hasMessageContaining("is being copied");
+
+    move.cutOff(4);
+
+    assertThatThrownBy(() -> api.oneOffs().hold("shop", "00000002", Engine.REDIS))
+        .hasMessageContaining("for its move to");
+    api.oneOffs().holdDump("shop", "00000002", Engine.REDIS);
+    api.oneOffs().release("shop", "00000001");
+    assertThatThrownBy(restore).hasMessageContaining("for its move to");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"origin", "destination"})
+  void aMoveWhoseSideHasFerretDbStopsNothing(String side) throws IOException {
+    var move = new Move();
+    move.from.merge("shop", "spec: {databases: {redis: null, mongo: {}}}");
+    var programs = Files.createTempDirectory(folder, "programs");
+    shell(programs, "touch mongod && chmod +x mongod");
+    var mongo = new LocalPods.Local(Map.of("PATH", programs.toString()));
+    var ferret = new LocalPods.Local(Map.of("PATH", programs.resolve("none").toString()));
+    move.dumps = withTools(move.from, () -> side.equals("origin") ? ferret : mongo);
+    move.loads = withTools(move.to, () -> side.equals("origin") ? mongo : ferret);
+
+    assertThatThrownBy(move.command()::finish).hasMessageContaining("FerretDB at the " + side);
+
+    assertThat(move.lines).doesNotContain("stopping shop");
+  }
+
+  @Test
+  void aMoveThatStartsDuringItsUndoKeepsItsCopy() throws IOException {
+    var move = new Move();
+    move.cutOff(5);
+    var id = MoveRecord.of(move.from.api.agents().get("shop")).orElseThrow().id();
+    move.beforeDeletion = () -> move.to.api.archives().start("shop", id, false);
+
+    assertThatThrownBy(move.command()::undo).hasMessageContaining("has started");
+
+    move.command().finish();
+    move.assertMoved();
+  }
+
+  @Test
+  void aMoveWhoseDestinationIsDeletedIsUndoneOnlyByForce() throws IOException {
+    var move = new Move();
+    move.command().finish();
+    var projects = move.to.api.projects();
+    move.to.api.api().deleteProject(move.to.api.name());
+    await().until(() -> TenantError.ifFound(projects::get).isEmpty());
+    assertThatThrownBy(move.command()::undo).extracting("code").isEqualTo(ErrorCode.NOT_FOUND);
+    assertThat(MoveStop.of(move.from.api.agents().get("shop"))).isPresent();
+
+    move.command().abandon();
+
+    move.assertRunsAtOrigin();
   }
 
   @Test
@@ -558,6 +658,20 @@ class MovingIT {
 
     assertThat(move.to.api.agents().list()).isEmpty();
     assertThat(MoveRecord.of(move.from.api.agents().get("shop"))).isEmpty();
+  }
+
+  private static DataPods withTools(Place place, Supplier<DataPods.Shell> tools) {
+    return new DataPods() {
+      @Override
+      public Shell volume(String agent) {
+        return place.pods.volume(agent);
+      }
+
+      @Override
+      public Shell database(String agent, Engine engine) {
+        return tools.get();
+      }
+    };
   }
 
   /** Returns the digest of its worker's image. */
@@ -656,14 +770,18 @@ class MovingIT {
   /** A running application between two projects, and the commands that move it. */
   private static final class Move {
     private final Place from = new Place(ORIGIN);
-    private final Place to = new Place(DESTINATION);
+    private Place to = new Place(DESTINATION);
     private final Path log = from.pods.volumes().resolve("shop/log");
 
     /** The client dies after this many of: record, two creations, stop, commit, and two starts. */
     private int changesLeft = Integer.MAX_VALUE;
 
+    private final List<String> lines = new ArrayList<>();
     private DataPods dumps = from.pods;
+    private DataPods loads = to.pods;
+    private Runnable beforeFiles = () -> {};
     private Runnable beforeLoad = () -> {};
+    private Runnable beforeDeletion = () -> {};
 
     Move() throws IOException {
       createShop(from, 1);
@@ -688,6 +806,10 @@ class MovingIT {
 
     private void assertUndone() {
       assertThat(to.api.agents().list()).isEmpty();
+      assertRunsAtOrigin();
+    }
+
+    private void assertRunsAtOrigin() {
       assertThat(from.api.agents().list())
           .allMatch(agent -> MoveRecord.of(agent).isEmpty() && MoveStop.of(agent).isEmpty())
           .map(agent -> agent.getSpec().suspend())
@@ -700,11 +822,15 @@ class MovingIT {
               watched(from),
               dumps,
               line -> {
+                lines.add(line);
+                if (line.endsWith("while it runs")) {
+                  beforeFiles.run();
+                }
                 if (line.startsWith("copying redis")) {
                   beforeLoad.run();
                 }
               }),
-          new ApplicationImport(watched(to), to.pods, to, _ -> {}),
+          new ApplicationImport(watched(to), loads, to, _ -> {}),
           bridge.url(),
           "shop",
           MoveRecord.of(from.api.agents().get("shop")).orElse(null),
@@ -736,10 +862,13 @@ class MovingIT {
             if (endpoint.name().matches("agent.move|agent.import|import.start")) {
               changesLeft--;
             }
+            if (endpoint.operation().effect() == Effect.DESTROYS) {
+              beforeDeletion.run();
+            }
             var agents = API.client().resources(Agent.class);
             if (!agents.inNamespace(from.namespace).withName("shop").get().getSpec().suspend()) {
               assertThat(agents.inNamespace(to.namespace).list().getItems())
-                  .allMatch(ImportRecord::isLoading);
+                  .allMatch(agent -> to == from || ImportRecord.isLoading(agent));
               try {
                 Files.writeString(log, "written\n", CREATE, APPEND);
               } catch (IOException e) {

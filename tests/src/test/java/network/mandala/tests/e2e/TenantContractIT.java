@@ -283,7 +283,7 @@ class TenantContractIT {
     var move = new MoveRecord(MoveRecord.Phase.COPYING, id, id, "other", "https://example.org");
     project.moves().advance("copy", null, move);
     assertThat(project.moves().writers("copy")).containsExactly("agent copy");
-    project.agents().delete("copy");
+    archives.discard("copy", newer);
     TestCluster.await().until(() -> project.agents().list().size() == 2);
   }
 
@@ -477,6 +477,8 @@ class TenantContractIT {
           .pipe(List.of("printenv", "DATABASE_HOST"), CommandPipe.Input.NONE, out);
       assertThat(out).hasToString("till-redis\n");
     }
+    project.oneOffs().holdDump("till", "0123abcd", Engine.REDIS);
+    project.oneOffs().release("till", "0123abcd");
     var id = databases.rotate("till", Engine.REDIS);
     soon.until(
         redis::get,

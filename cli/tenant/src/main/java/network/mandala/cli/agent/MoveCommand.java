@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import network.mandala.agent.application.Applications;
 import network.mandala.cli.connection.DefaultProject;
-import network.mandala.cli.connection.FolderLinks;
+import network.mandala.cli.connection.FolderLinks.Copy;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.TimeoutOption;
@@ -31,6 +32,7 @@ import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
 import network.mandala.text.PlainText;
+import network.mandala.text.ShellWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -80,8 +82,17 @@ final class MoveCommand implements Runnable {
           "Run the agent here again, and delete its copy. A copy that has started must be deleted first.")
   private boolean undo;
 
+  @Option(
+      names = "--force",
+      description =
+          "With --undo: do not call the destination, whose project or provider is gone. If the copy still runs, both accept writes.")
+  private boolean force;
+
   @Override
   public void run() {
+    if (force && !undo) {
+      throw new Failure("--force only works with --undo");
+    }
     var console = output.console();
     try (var from = target.open()) {
       var origin = from.project(project.name());
@@ -94,12 +105,13 @@ final class MoveCommand implements Runnable {
         var destination = at.project(projectId(at, recorded, console));
         var notes = new ArrayList<String>();
         var move = move(origin, destination, at.url(), recorded, notes);
+        var there = new Copy(to, at.url(), destination.name(), loadAgents(origin));
         var changes = carryOut(move, origin, console);
+        relink(from, there);
         if (undo) {
           console.answer(() -> "the move of " + name + " is undone", Map.of("undone", name));
         } else {
-          relink(from.url(), at.url(), destination.name(), changes);
-          report(destination, at.url(), changes, notes);
+          report(destination, there.options(), optionsOf(from), changes, notes);
         }
       }
     }
@@ -164,11 +176,15 @@ final class MoveCommand implements Runnable {
                     "%s may be stopped now. Run the same command again, or add --undo"
                         .formatted(name)));
     try {
-      if (undo) {
-        move.undo();
-        return List.of();
+      if (!undo) {
+        return move.finish();
       }
-      return move.finish();
+      if (force) {
+        move.abandon();
+      } else {
+        move.undo();
+      }
+      return List.of();
     } catch (IOException | Failure | TenantError e) {
       throw new Failure(PlainText.lines(String.valueOf(e.getMessage())) + whereItIs(origin), e);
     } finally {
@@ -186,22 +202,50 @@ final class MoveCommand implements Runnable {
     }
   }
 
-  /** The next push of its folder is to go there. */
-  private void relink(String from, String url, String id, List<AgentChange> changes) {
-    var moved = changes.stream().map(change -> change.agent().getMetadata().getName()).toList();
+  private List<String> loadAgents(ProjectApi origin) {
+    var agents = new ArrayList<>(List.of(name));
+    Applications.allServicesOf(name, origin.agents().list())
+        .forEach(service -> agents.add(service.getMetadata().getName()));
+    return agents;
+  }
+
+  /** The next push of its folder is to go where it runs now. */
+  private void relink(Target from, Copy copy) {
+    var original = new Copy(from.url(), from.url(), project.name(), copy.agents());
     DefaultProject.of(command)
         .links()
         .ifPresent(
-            links ->
-                links.replace(
-                    copy -> copy.isAt(from, project.name()) && moved.containsAll(copy.agents()),
-                    copy -> List.of(new FolderLinks.Copy(to, url, id, copy.agents()))));
+            links -> {
+              if (!undo) {
+                links.move(original, copy);
+              } else if (from instanceof Target.Remote) {
+                links.move(copy, original);
+              }
+            });
+  }
+
+  /** A command without them may reach the copy, whose provider had the last login. */
+  private String optionsOf(Target from) {
+    if (from instanceof Target.Remote) {
+      return new Copy(from.url(), from.url(), project.name(), List.of()).options();
+    }
+    var options = new StringBuilder("--project " + ShellWords.quote(project.name()));
+    for (var option : List.of("--kubeconfig", "--context")) {
+      Object value = command.findOption(option).getValue();
+      if (value != null) {
+        options.append(' ').append(option).append(' ').append(ShellWords.quote(value.toString()));
+      }
+    }
+    return options.toString();
   }
 
   private void report(
-      ProjectApi destination, String url, List<AgentChange> changes, List<String> notes) {
+      ProjectApi destination,
+      String options,
+      String originOptions,
+      List<AgentChange> changes,
+      List<String> notes) {
     var console = output.console();
-    var options = new FolderLinks.Copy(to, url, destination.name(), List.of()).options();
     console.progress("all data is there; starting");
     try {
       var agents =
@@ -210,7 +254,7 @@ final class MoveCommand implements Runnable {
               .toList();
       var records = MoveText.dnsRecords(agents, destination.domains().list());
       console.answer(
-          () -> MoveText.done(agents, records, options),
+          () -> MoveText.done(agents, records, options, originOptions),
           Map.of("agents", agents, "dnsRecords", records, "notes", notes));
     } catch (Failure e) {
       throw new Failure(

@@ -42,8 +42,9 @@ final class MoveText {
     return records;
   }
 
-  /** Takes the options that name the destination. */
-  static String done(List<Agent> agents, List<DnsRecord> records, String options) {
+  /** Takes the options that name the destination, and those that name the origin. */
+  static String done(
+      List<Agent> agents, List<DnsRecord> records, String options, String originOptions) {
     var lines = new ArrayList<String>();
     for (var agent : agents) {
       var url = agent.getStatus() == null ? null : agent.getStatus().url();
@@ -60,12 +61,19 @@ final class MoveText {
     }
     lines.add("Commands reach it with " + options);
     lines.add(
-        "The original stays stopped, and its volumes are charged until you run 'mandala agent delete %s' where it was."
-            .formatted(agents.getFirst().getMetadata().getName()));
+        "The original stays stopped, and its volumes are charged until you run: mandala agent delete %s %s"
+            .formatted(agents.getFirst().getMetadata().getName(), originOptions));
     return PlainText.lines(String.join("\n", lines));
   }
 
   static String afterFailure(String agent, MoveRecord.Phase phase, boolean isUndo) {
+    return whereItIs(agent, phase, isUndo)
+        + (isUndo
+            ? " If the project or the provider there is gone for good, add --force to --undo."
+            : "");
+  }
+
+  private static String whereItIs(String agent, MoveRecord.Phase phase, boolean isUndo) {
     return switch (phase) {
       case COPYING ->
           isUndo

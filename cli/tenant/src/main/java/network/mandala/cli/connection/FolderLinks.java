@@ -100,8 +100,15 @@ public record FolderLinks(Path config) {
     return replace(isGone, _ -> List.of());
   }
 
-  /** The same, with others in their place. */
-  public List<String> replace(Predicate<Copy> isGone, Function<Copy, List<Copy>> successors) {
+  /** Folders that push only agents of the first copy to its place get the second place instead. */
+  public void move(Copy from, Copy to) {
+    replace(
+        copy -> copy.isAt(from.url, from.project) && from.agents.containsAll(copy.agents),
+        copy -> List.of(new Copy(to.provider, to.url, to.project, copy.agents)));
+  }
+
+  /** Forgets copies, and puts others in their place. */
+  private List<String> replace(Predicate<Copy> isGone, Function<Copy, List<Copy>> successors) {
     synchronized (FolderLinks.class) {
       var before = read();
       var folders = new TreeMap<>(before);

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.DomainTarget;
+import network.mandala.tenant.api.archive.MoveRecord.Phase;
 import network.mandala.tenant.api.view.Domain;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,8 @@ class MoveTextTest {
             domain("example.com", "shop", DomainTarget.FRONTEND),
             domain("blog.example.com", "blog", DomainTarget.AGENT));
 
-    var text = MoveText.done(agents, MoveText.dnsRecords(agents, domains), "--remote b");
+    var text =
+        MoveText.done(agents, MoveText.dnsRecords(agents, domains), "--remote b", "--remote a");
 
     assertThat(text.lines().filter(line -> line.startsWith("  ")))
         .containsExactly(
@@ -31,6 +33,13 @@ class MoveTextTest {
             "  api.example.com CNAME shop.b.test",
             "  proof.example.com TXT value",
             "  example.com CNAME site.b.test");
+    assertThat(text).endsWith("mandala agent delete shop --remote a");
+  }
+
+  @Test
+  void anUndoThatFailsNamesTheWayWithoutItsDestination() {
+    assertThat(MoveText.afterFailure("shop", Phase.MOVED, true)).contains("--force");
+    assertThat(MoveText.afterFailure("shop", Phase.MOVED, false)).doesNotContain("--force");
   }
 
   private static Domain domain(String host, String agent, DomainTarget target) {

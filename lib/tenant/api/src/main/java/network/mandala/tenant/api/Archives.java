@@ -64,4 +64,12 @@ public interface Archives {
       String agent,
       String archive,
       @Omittable("Suspend it in place of starting it.") boolean suspend);
+
+  @Operation(
+      name = "import.discard",
+      role = TenantRole.ADMIN,
+      effect = Effect.DESTROYS,
+      forAssistants = false,
+      summary = "Deletes an archive's agent, unless import.start has ended its import.")
+  void discard(String agent, String archive);
 }

@@ -28,6 +28,15 @@ public interface OneOffs {
   void holdVolume(String agent, String id);
 
   @Operation(
+      name = "one-off.hold-dump",
+      role = TenantRole.ADMIN,
+      effect = Effect.WRITES,
+      forAssistants = false,
+      summary =
+          "Starts or keeps the one-off pod that dumps a database for an export or a move, also while a move has stopped the agent.")
+  void holdDump(String agent, String id, Engine engine);
+
+  @Operation(
       name = "one-off.get",
       role = TenantRole.DEPLOYER,
       effect = Effect.READS,

@@ -237,7 +237,11 @@ record ArchiveService(Scope scope) implements Archives {
 
   @Override
   public AgentChange start(String name, String archive, boolean suspend) {
-    var agent = scope.agent(name);
+    return Scope.retry("agent " + name, () -> start(scope.agent(name), archive, suspend));
+  }
+
+  /** Of a start and a discard that have read the same version, only one succeeds. */
+  private AgentChange start(Agent agent, String archive, boolean suspend) {
     if (stateOf(agent, archive) == ImportState.LOADING) {
       var annotations = Json.object().putNull(ResourceAnnotations.IMPORTING);
       // Another command that still loads it must lose its pods.
@@ -249,11 +253,37 @@ record ArchiveService(Scope scope) implements Archives {
                   scope.client().resource(agent),
                   Map.of(
                       "metadata",
-                      Map.of("annotations", annotations),
+                      Map.of(
+                          "annotations",
+                          annotations,
+                          "resourceVersion",
+                          agent.getMetadata().getResourceVersion()),
                       "spec",
                       Map.of("suspend", suspend)));
     }
     return new AgentChange(agent, List.of("/source", "/suspend"), List.of());
+  }
+
+  @Override
+  public void discard(String name, String archive) {
+    Scope.retry(
+        "agent " + name,
+        () -> {
+          var agent = scope.agent(name);
+          if (agent.isMarkedForDeletion()) {
+            return List.of();
+          }
+          if (stateOf(agent, archive) == ImportState.STARTED) {
+            throw conflict(
+                "the copy of agent %s has started, and may have newer data: to give that up, delete it there first",
+                name);
+          }
+          return scope
+              .client()
+              .resource(agent)
+              .lockResourceVersion(agent.getMetadata().getResourceVersion())
+              .delete();
+        });
   }
 
   private static Map<String, Object> asMap(JsonNode fields) {

@@ -56,8 +56,7 @@ record DatabaseService(Scope scope) implements Databases {
   }
 
   /** The same for its tools, which also reach the databases of a suspended agent's export. */
-  Agent reachable(String name, Engine engine) {
-    var agent = scope.agent(name);
+  Agent reachable(Agent agent, Engine engine) {
     return require(
         agent,
         engine,

@@ -24,21 +24,31 @@ record OneOffService(Scope scope) implements OneOffs {
 
   @Override
   public void hold(String name, String id, Engine engine) {
-    var agent =
-        engine == null ? scope.agent(name) : new DatabaseService(scope).reachable(name, engine);
-    if (engine == null) {
-      MoveGuard.requireNotMoved(agent);
+    var agent = scope.agent(name);
+    MoveGuard.requireNotMoved(agent);
+    if (engine != null) {
+      holdTools(agent, id, engine);
+      return;
     }
-    if (engine == null && (agent.getStatus() == null || agent.getStatus().releases().isEmpty())) {
+    if (agent.getStatus() == null || agent.getStatus().releases().isEmpty()) {
       throw conflict(
           "agent %1$s has no release yet: see 'mandala agent status %1$s'".formatted(name));
     }
-    hold(agent, id, engine == null ? OneOff.RELEASE : engine.word());
+    hold(agent, id, OneOff.RELEASE);
   }
 
   @Override
   public void holdVolume(String name, String id) {
     hold(scope.agent(name), id, OneOff.VOLUME);
+  }
+
+  @Override
+  public void holdDump(String name, String id, Engine engine) {
+    holdTools(scope.agent(name), id, engine);
+  }
+
+  private void holdTools(Agent agent, String id, Engine engine) {
+    hold(new DatabaseService(scope).reachable(agent, engine), id, engine.word());
   }
 
   private void hold(Agent agent, String id, String target) {

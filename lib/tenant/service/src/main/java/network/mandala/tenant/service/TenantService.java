@@ -97,7 +97,7 @@ public record TenantService(
                 InvoiceService::new,
                 TransferService::new,
                 in -> new CredentialService(in, secrets),
-                in -> new RemovedData(client, manager, in.namespace()),
+                in -> new RemovedData(client, manager, in.namespace(), in.clock()),
                 // It is last, so that no other operation loads the catalog.
                 _ -> installation.templates())
             .map(service -> service.apply(scope))

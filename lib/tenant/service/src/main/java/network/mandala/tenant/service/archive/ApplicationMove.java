@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import network.mandala.agent.application.ImportRecord;
 import network.mandala.agent.application.MoveStop;
 import network.mandala.crds.agent.Agent;
 import network.mandala.identity.HexId;
@@ -77,12 +76,29 @@ public final class ApplicationMove {
 
   /** Returns the starts at the destination, the main agent's first. */
   public List<AgentChange> finish() throws IOException {
+    requireTwoPlaces();
     run(MovePlan.toFinish(loadStage(), main));
     return List.copyOf(started);
   }
 
   public void undo() throws IOException {
     run(MovePlan.toUndo(loadStage(), main));
+  }
+
+  /** Undoes it without a call to the destination. The caller knows that the copy cannot run. */
+  public void abandon() {
+    record(null);
+  }
+
+  /** One project may have several addresses and names. */
+  private void requireTwoPlaces() {
+    var uid = origin.project().agents().get(main).getMetadata().getUid();
+    if (destination.project().agents().list().stream()
+        .anyMatch(agent -> uid.equals(agent.getMetadata().getUid()))) {
+      throw MovePlan.conflict(
+          "agent %s is in that project already: name its present provider with --remote, and another with --to",
+          main);
+    }
   }
 
   private Stage loadStage() {
@@ -197,17 +213,13 @@ public final class ApplicationMove {
   }
 
   private void deleteCopy() {
-    var agents = destination.project().agents();
-    var copies = loadCopies().stream().filter(copy -> !copy.isMarkedForDeletion()).toList();
-    if (!copies.stream().allMatch(ImportRecord::isLoading)) {
-      throw MovePlan.conflict("the copy of agent %s has started: delete it there first", main);
-    }
-    for (var copy : copies) {
+    // A start also begins with the main agent, so that one decides between the two.
+    for (var copy : loadCopies()) {
       // A service may have gone with its main agent.
       var _ =
           TenantError.ifFound(
               () -> {
-                agents.delete(MovePlan.name(copy));
+                destination.project().archives().discard(MovePlan.name(copy), own.id());
                 return copy;
               });
     }

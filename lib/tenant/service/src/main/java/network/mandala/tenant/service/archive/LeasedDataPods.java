@@ -36,7 +36,7 @@ public record LeasedDataPods(ProjectApi project, Waiting waiting, UnaryOperator<
   @Override
   public Shell database(String agent, Engine engine) {
     waiting.follow(() -> project.agents().get(agent), found -> readiness(found, engine));
-    return start(agent, id -> project.oneOffs().hold(agent, id, engine));
+    return start(agent, id -> project.oneOffs().holdDump(agent, id, engine));
   }
 
   /** Whether the server of a database answers. That of a suspended agent is about to start. */

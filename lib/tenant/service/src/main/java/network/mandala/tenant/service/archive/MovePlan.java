@@ -37,6 +37,7 @@ final class MovePlan {
     RUN_AT_ORIGIN,
     /** Creates the copy stopped, and waits for its build and its databases. */
     CREATE,
+    /** It also tries the tools of the databases, and ends with a check of the specs. */
     COPY_FILES,
     STOP,
     /** Copies the files that have changed, and the databases. */
@@ -52,33 +53,27 @@ final class MovePlan {
 
   static List<Step> toFinish(Stage stage, String agent) {
     return switch (stage) {
-      case NONE ->
-          List.of(
-              Step.CHECK,
-              Step.RUN_AT_ORIGIN,
-              Step.CREATE,
-              Step.COPY_FILES,
-              Step.STOP,
-              Step.COPY_REST,
-              Step.COMMIT,
-              Step.START);
+      case NONE -> copyAfter(Step.CHECK, Step.RUN_AT_ORIGIN);
       // All files are copied again, so the program must not wait for that.
-      case COPYING, STOPPED ->
-          List.of(
-              Step.RUN_AT_ORIGIN,
-              Step.CHECK,
-              Step.CREATE,
-              Step.COPY_FILES,
-              Step.STOP,
-              Step.COPY_REST,
-              Step.COMMIT,
-              Step.START);
+      case COPYING, STOPPED -> copyAfter(Step.RUN_AT_ORIGIN, Step.CHECK);
       case COMMITTED, STARTED -> List.of(Step.START);
       case DELETED ->
           throw conflict(
               "agent %s has moved, and was deleted there: add --undo to run it here again, with the data that it had at the move",
               agent);
     };
+  }
+
+  private static List<Step> copyAfter(Step first, Step second) {
+    return List.of(
+        first,
+        second,
+        Step.CREATE,
+        Step.COPY_FILES,
+        Step.STOP,
+        Step.COPY_REST,
+        Step.COMMIT,
+        Step.START);
   }
 
   static List<Step> toUndo(Stage stage, String agent) {

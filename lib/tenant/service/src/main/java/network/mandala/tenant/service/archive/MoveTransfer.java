@@ -101,21 +101,49 @@ final class MoveTransfer implements AutoCloseable {
         var pod = hold(destination.pods().volume(agent.name()));
         ApplicationImport.requireGenerated(agent.name(), agent, pod.readVariables());
         if (agent.hasVolume()) {
-          requireTurn(agent.name());
-          origin
-              .progress()
-              .accept("copying the volume of %s while it runs".formatted(agent.name()));
-          var copy = new VolumeCopy(originPods.get(agent.name()), pod, agent.spec());
-          volumes.put(agent.name(), copy);
-          if (!copy.copyWhileRunning()) {
-            notes.accept(ApplicationImport.noteOnOwners(agent.name()));
-          }
+          volumes.put(
+              agent.name(), new VolumeCopy(originPods.get(agent.name()), pod, agent.spec()));
         }
+      }
+    }
+    for (var agent : application.agents()) {
+      for (var engine : agent.engines()) {
+        requireTools(agent.name(), engine);
+      }
+    }
+    for (var volume : volumes.entrySet()) {
+      requireTurn(volume.getKey());
+      origin.progress().accept("copying the volume of %s while it runs".formatted(volume.getKey()));
+      if (!volume.getValue().copyWhileRunning()) {
+        notes.accept(ApplicationImport.noteOnOwners(volume.getKey()));
       }
     }
     // The pause then holds only what changes during this shorter pass.
     for (var copy : volumes.values()) {
       var _ = copy.copyWhileRunning();
+    }
+    requireUnchanged();
+  }
+
+  /** Both pods must start beside those of the volumes, as they will in the pause. */
+  private void requireTools(String agent, Engine engine) throws IOException {
+    origin.progress().accept("checking the tools for %s of %s".formatted(engine.word(), agent));
+    try (var here = origin.pods().database(agent, engine);
+        var there = destination.pods().database(agent, engine)) {
+      if (engine == Engine.MONGO) {
+        requireMongoDb(agent, here, "origin");
+        requireMongoDb(agent, there, "destination");
+      }
+    }
+  }
+
+  /** It tells the two apart as mongo.sh does. */
+  private static void requireMongoDb(String agent, DataPods.Shell tools, String side)
+      throws IOException {
+    if (new PodData(tools).text(List.of("/bin/sh", "-c", "command -v mongod || true")).isBlank()) {
+      throw MovePlan.conflict(
+          "agent %s has FerretDB at the %s, which has no export or import, so it cannot move: add --undo, push it there, and copy its documents through 'mandala database tunnel'",
+          agent, side);
     }
   }
 

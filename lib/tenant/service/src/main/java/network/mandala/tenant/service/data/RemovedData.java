@@ -3,6 +3,7 @@ package network.mandala.tenant.service.data;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -18,13 +19,15 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.admission.Rejection;
+import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.tenant.api.Volumes;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.RemovedVolume;
 
 /** Lists, restores and purges a project's removed volumes, with a tenant's rights. */
-public record RemovedData(KubernetesClient client, FieldManager manager, String namespace)
+public record RemovedData(
+    KubernetesClient client, FieldManager manager, String namespace, Clock clock)
     implements Volumes {
 
   /** An operator that restarts may take this long to mark the claims of one removal. */
@@ -45,6 +48,7 @@ public record RemovedData(KubernetesClient client, FieldManager manager, String 
    */
   @Override
   public List<RemovedVolume> restore(String agent, Set<String> names) {
+    requireNoCopy(agent);
     var found = get(agent, names);
     var chosen = names.isEmpty() ? lastRemoval(found, lastUndoneRemoval(agent)) : found;
     if (chosen.isEmpty()) {
@@ -80,6 +84,18 @@ public record RemovedData(KubernetesClient client, FieldManager manager, String 
               .formatted(agent));
     }
     return request(chosen, AgentClaim.PURGE);
+  }
+
+  /** The pod that copies a volume would go on reading the one that a restore replaces. */
+  private void requireNoCopy(String name) {
+    var agent = client.resources(Agent.class).inNamespace(namespace).withName(name).get();
+    MoveGuard.requireNotMoved(agent);
+    if (agent != null && OneOff.copiesData(agent, clock.instant())) {
+      throw new TenantError(
+          ErrorCode.CONFLICT,
+          "the data of agent %s is being copied by a move, an export or an import: try again when that has ended"
+              .formatted(name));
+    }
   }
 
   /**
