@@ -252,7 +252,8 @@ class MovingIT {
     assertThat(spec.suspend()).isFalse();
     assertThat(spec.source().image()).isNull();
     assertThat(ImportRecord.of(main).orElseThrow().isAbout(spec.source())).isTrue();
-    assertThat(there.pods.value(spec.secretEnv().get("SEAL"))).isEqualTo("sealed");
+    // The operator resolves the worker's reference only to a secret that is generated.
+    assertThat(spec.secretEnv()).doesNotContainKey("SEAL");
     assertThat(shell(volume, LISTING))
         .isEqualTo(shell(origin.pods.volumes().resolve("shop"), LISTING));
     assertThat(there.api.agents().get("shop-worker").getSpec().suspend()).isTrue();
@@ -309,10 +310,10 @@ class MovingIT {
     assertThat(there.api.agents().list()).noneMatch(ImportRecord::isLoading);
   }
 
-  /** It is suspended, and has an older program, other data and a generated secret of its own. */
+  /** It is suspended, and has an older program, other data and the same generated secret. */
   private static Place standby() throws IOException {
     var there = new Place(DESTINATION);
-    there.secret(new GeneratedSecret("shop", "SEAL").key().name(), Map.of("SEAL", "another"));
+    there.secret(new GeneratedSecret("shop", "SEAL").key().name(), Map.of("SEAL", "sealed"));
     there.running(
         "shop",
         "{source: {image: 'a:1'}, storage: {size: 1Gi}, generatedSecrets: [SEAL], domains: [own.example.com]}",

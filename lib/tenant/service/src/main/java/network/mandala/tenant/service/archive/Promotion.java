@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Set;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.kubernetes.tenant.VolumeTools;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.archive.ArchivedAgent;
 import network.mandala.tenant.api.archive.ImportState;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.service.portable.Renaming;
 import network.mandala.tenant.service.portable.Standby;
+import network.mandala.tenant.service.portable.StandbySecrets;
 import network.mandala.tenant.service.progress.Progress;
 import network.mandala.tenant.service.progress.Waiting;
 
@@ -22,8 +24,11 @@ public record Promotion(ApplicationImport loader, Waiting waiting) {
     var agents = archive.application().agents();
     var renaming = new Renaming(archive.application(), name, Set.of());
     var names = agents.stream().map(agent -> renaming.of(agent.name())).toList();
-    Standby.requireReplaceable(project.agents().list(), names);
-    var result = loader.run(archive, name, new Replacing(project, waiting));
+    var present = project.agents().list();
+    Standby.requireReplaceable(present, names);
+    var secrets = new StandbySecrets(present, agents.stream().map(renaming::apply).toList());
+    requireSame(secrets);
+    var result = loader.run(archive, name, new Replacing(project, secrets, waiting));
     var changes = new ArrayList<AgentChange>();
     for (int i = 0; i < agents.size(); i++) {
       boolean staysStopped = agents.get(i).suspended() && !agents.getFirst().suspended();
@@ -32,15 +37,29 @@ public record Promotion(ApplicationImport loader, Waiting waiting) {
     return new ApplicationImport.Result(changes, result.notes());
   }
 
-  private record Replacing(ProjectApi project, Waiting waiting) implements Creation {
+  /** Only a pod can read the standby's values. */
+  private void requireSame(StandbySecrets secrets) throws IOException {
+    for (var agent : secrets.archived()) {
+      if (!secrets.sharedBy(agent).isEmpty()) {
+        try (var pod = loader.pods().volume(agent.name())) {
+          var variables = new PodData(pod).readVariables();
+          secrets.requireSame(
+              agent, ApplicationExport.withPrefix(variables, VolumeTools.SECRET_PREFIX));
+        }
+      }
+    }
+  }
+
+  private record Replacing(ProjectApi project, StandbySecrets secrets, Waiting waiting)
+      implements Creation {
     @Override
     public ImportState check(String agent, String archive, ArchivedAgent content) {
-      return project.replacements().check(agent, archive, content);
+      return project.replacements().check(agent, archive, secrets.apply(content));
     }
 
     @Override
     public void create(String agent, String archive, ArchivedAgent content) {
-      project.replacements().replace(agent, archive, content);
+      project.replacements().replace(agent, archive, secrets.apply(content));
     }
 
     @Override

@@ -40,6 +40,15 @@ public record Renaming(ArchivedApplication application, String name, Set<String>
     return names;
   }
 
+  /** Whether a variable of the spec has a reference to this variable of that agent. */
+  static boolean refersTo(JsonNode spec, String agent, String variable) {
+    return spec.path("env")
+        .valueStream()
+        .flatMap(value -> REFERENCE.matcher(value.asText()).results())
+        .anyMatch(
+            it -> it.group(2).equals(agent) && it.group(3).replaceAll("\\W", "").equals(variable));
+  }
+
   /** The new name of one of the archive's agents. Any other name stays. */
   public String of(String agent) {
     var main = application.agents().getFirst().name();

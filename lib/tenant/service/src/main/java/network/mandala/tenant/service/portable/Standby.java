@@ -3,13 +3,11 @@ package network.mandala.tenant.service.portable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.TreeMap;
 import network.mandala.agent.application.Applications;
 import network.mandala.agent.spec.FieldSet;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.archive.ArchivedAgent;
-import network.mandala.tenant.api.archive.ArchivedSecrets;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 
@@ -40,10 +38,7 @@ public final class Standby {
     }
   }
 
-  /**
-   * The archive's agent with the domains of the one that it replaces. Its generated secrets become
-   * given ones, because those of an agent never change.
-   */
+  /** The archive's agent with the domains of the one that it replaces. */
   public static ArchivedAgent successor(Agent existing, ArchivedAgent content) {
     ObjectNode spec = content.spec().deepCopy();
     var kept = Json.object();
@@ -54,9 +49,6 @@ public final class Standby {
         && spec.get("frontend") instanceof ObjectNode fields) {
       keepDomains(frontend.domains(), fields, kept.putObject("frontend"));
     }
-    var secrets = content.secrets();
-    var given = new TreeMap<>(secrets.generated());
-    given.putAll(secrets.given());
     return new ArchivedAgent(
         content.name(),
         spec,
@@ -65,7 +57,7 @@ public final class Standby {
         content.suspended(),
         content.source(),
         content.images(),
-        new ArchivedSecrets(given, null, secrets.build(), secrets.missing()));
+        content.secrets());
   }
 
   private static void keepDomains(List<String> domains, ObjectNode parent, ObjectNode kept) {
