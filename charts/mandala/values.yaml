@@ -773,7 +773,7 @@ bridge:
   exports:
     # Time limit of a scheduled export to a tenant's bucket. No project pays for that traffic.
     time: 1h
-    # Non-public ranges in which such a bucket may be.
+    # Non-public or denied ranges in which such a bucket may be.
     allowAddresses: []
   audit:
     # Audit log retention.

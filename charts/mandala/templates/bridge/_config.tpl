@@ -115,6 +115,7 @@ exec:
 exports:
   time: {{ (.Values.bridge.exports).time | default "1h" | quote }}
   allowAddresses: {{ (.Values.bridge.exports).allowAddresses | default list | toJson }}
+  denyAddresses: {{ .Values.network.deniedCidrs | default list | toJson }}
 limit:
   {{- range $whose, $rate := .Values.bridge.limit }}
   {{ $whose }}:

@@ -70,6 +70,7 @@ exec:
 exports:
   time: "1h"
   allowAddresses: []
+  denyAddresses: ["10.40.0.0/16","10.42.0.0/16","10.43.0.0/16"]
 limit:
   address:
     perSecond: 0

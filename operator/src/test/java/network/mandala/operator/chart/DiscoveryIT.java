@@ -67,6 +67,10 @@ class DiscoveryIT {
     assertThat(config.at("/network/deniedCidrs").toString())
         .contains("203.0.113.7/32", "2001:db8::7/128")
         .doesNotContain("10.0.0.1");
+    var bridge = API.client().configMaps().inNamespace("mandala-system").withName("mandala-bridge");
+    assertThat(
+            Helm.yaml(bridge.require().getData().get("bridge.yaml")).at("/exports/denyAddresses"))
+        .isEqualTo(config.at("/network/deniedCidrs"));
     assertThat(config.at("/network/dns/cidrs")).hasToString("[\"169.254.20.10/32\"]");
     var ingresses = API.client().network().v1().ingresses().inNamespace("mandala-system").list();
     assertThat(ingresses.getItems())

@@ -43,6 +43,7 @@ public final class AddressRules {
           .toList();
 
   private final List<AddressRange> allowed;
+  private final List<AddressRange> refused;
 
   /**
    * @param allowed ranges that may be called although they are not public, such as {@code
@@ -50,11 +51,20 @@ public final class AddressRules {
    * @throws IllegalArgumentException if a range is malformed
    */
   public AddressRules(List<String> allowed) {
+    this(allowed, List.of());
+  }
+
+  /**
+   * @param denied ranges that count as not public, such as those of the provider's nodes
+   */
+  public AddressRules(List<String> allowed, List<String> denied) {
     this.allowed = allowed.stream().map(AddressRange::parse).toList();
+    this.refused =
+        Stream.concat(REFUSED.stream(), denied.stream().map(AddressRange::parse)).toList();
   }
 
   public boolean mayCall(InetAddress address) {
     return allowed.stream().anyMatch(range -> range.contains(address))
-        || REFUSED.stream().noneMatch(range -> range.contains(address));
+        || refused.stream().noneMatch(range -> range.contains(address));
   }
 }

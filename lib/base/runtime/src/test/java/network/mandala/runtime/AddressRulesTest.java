@@ -87,6 +87,16 @@ class AddressRulesTest {
     assertThat(rules.mayCall(InetAddress.getByName("fd00:1:8000::1"))).isFalse();
   }
 
+  @Test
+  void refusesPublicRangesThatTheProviderDeniesUnlessItAllowsThem() throws UnknownHostException {
+    var rules = new AddressRules(List.of("8.8.4.4/32"), List.of("8.8.4.0/24"));
+
+    assertThat(rules.mayCall(InetAddress.getByName("8.8.4.1"))).isFalse();
+    assertThat(rules.mayCall(InetAddress.getByName("10.0.0.1"))).isFalse();
+    assertThat(rules.mayCall(InetAddress.getByName("8.8.4.4"))).isTrue();
+    assertThat(rules.mayCall(InetAddress.getByName("8.8.5.1"))).isTrue();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"10.0.0.0", "10.0.0.0/33", "10.0.0.0/-1", "localhost/8", "/8", "::/129"})
   void refusesRangesThatAreNone(String range) {

@@ -151,7 +151,8 @@ public final class ScheduledExports {
   private void upload(ExportQueue.Due due, Project project, ExportKeys keys, Instant start)
       throws IOException {
     var address = BucketSettings.parseWithoutKey(keys.bucket());
-    try (var http = new BucketHttp(new AddressRules(settings.allowAddresses()));
+    try (var http =
+            new BucketHttp(new AddressRules(settings.allowAddresses(), settings.denyAddresses()));
         var bucket = new Bucket(address, http)) {
       new ExportCopies(bucket, due.agent())
           .add(

@@ -274,6 +274,7 @@ class ScheduledExportsIT {
   @ParameterizedTest
   @CsvSource({
     "S3_URL, https://me:word@s3.example.com/b, 1, S3_URL must look like",
+    "S3_URL, https://s3.example.com:port/b, 1, S3_URL must look like",
     "S3_ACCESS_KEY_ID, ' ', 1, lack S3_ACCESS_KEY_ID",
     "S3_REGION, two words, 1, S3_REGION must be one word",
     "S3_REGION, eu, 0, 1 to 720 hours"
@@ -340,7 +341,7 @@ class ScheduledExportsIT {
 
   private ScheduledExports replica(List<String> allowed, Duration time) {
     return new ScheduledExports(
-        new ScheduleSettings(time, allowed),
+        new ScheduleSettings(time, allowed, List.of()),
         API.client(),
         new StandIn(),
         new JdbiChanges(MYSQL.ledger().database()),

@@ -20,6 +20,7 @@ import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.service.archive.ApplicationExport;
 import network.mandala.tenant.service.archive.ExportKeys;
+import network.mandala.tenant.service.settings.SettingFile;
 
 /** Stores the schedules that the bridge carries out. No message repeats a key. */
 record ExportScheduleService(Scope scope) implements ExportSchedules {
@@ -94,9 +95,7 @@ record ExportScheduleService(Scope scope) implements ExportSchedules {
                 value.matches("[!-~]{1," + MAX_CHARACTERS + "}"),
                 "%s must be one word of at most %d ASCII characters"
                     .formatted(name, MAX_CHARACTERS)));
-    TenantError.require(
-        settings.get(URL).matches("https?://[A-Za-z0-9.:-]+/\\w[\\w./-]*"),
-        "S3_URL must look like https://HOST/BUCKET or https://HOST/BUCKET/FOLDER");
+    SettingFile.requireBucketUrl(settings.get(URL));
     return settings;
   }
 

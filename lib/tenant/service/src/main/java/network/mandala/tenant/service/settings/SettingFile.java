@@ -55,13 +55,18 @@ public record SettingFile(String agent, String path, Map<String, String> entries
             .toList();
     TenantError.require(
         missing.isEmpty(), "the bucket's settings lack " + String.join(", ", missing));
-    TenantError.require(
-        settings.get("S3_URL").matches("https?://[^/@]+/[^/].*"),
-        "S3_URL must look like https://HOST/BUCKET or https://HOST/BUCKET/FOLDER");
+    requireBucketUrl(settings.get("S3_URL"));
     TenantError.require(
         settings.get("ENCRYPTION_KEY").matches("[0-9a-fA-F]{64}"),
         "ENCRYPTION_KEY must be 64 hexadecimal digits, as 'openssl rand -hex 32' prints them");
     return settings;
+  }
+
+  /** Takes what {@code BucketSettings} takes, whose module would bring the S3 client along. */
+  public static void requireBucketUrl(String url) {
+    TenantError.require(
+        url.strip().matches("https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?/[\\w.-]+(/[\\w./-]{0,500})?/?"),
+        "S3_URL must look like https://HOST/BUCKET or https://HOST/BUCKET/FOLDER");
   }
 
   /**

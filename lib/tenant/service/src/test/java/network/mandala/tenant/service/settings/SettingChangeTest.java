@@ -107,6 +107,7 @@ class SettingChangeTest {
           databases.redis.backup.s3Secret | hunter2 | line 1
           databases.redis.backup.s3Secret | S3_URL=hunter2 | lack S3_ACCESS_KEY_ID
           databases.redis.backup.s3Secret | S3_URL=hunter2;S3_ACCESS_KEY_ID=a;S3_SECRET_ACCESS_KEY=b;ENCRYPTION_KEY=c | S3_URL must
+          databases.redis.backup.s3Secret | S3_URL=https://s3.example.com/b?hunter2;S3_ACCESS_KEY_ID=a;S3_SECRET_ACCESS_KEY=b;ENCRYPTION_KEY=c | S3_URL must
           databases.redis.backup.s3Secret | S3_URL=https://a/b;S3_ACCESS_KEY_ID=a;S3_SECRET_ACCESS_KEY=b;ENCRYPTION_KEY=hunter2 | 64 hexadecimal
           """)
   void aWrongFileIsRefusedWithoutItsContent(String path, String lines, String why) {
