@@ -14,6 +14,7 @@ import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An application's exports to its tenant's bucket, as an annotation of its main Agent. Pure.
@@ -32,8 +33,11 @@ public record ExportSchedule(
     int everyHours,
     int keep,
     long dueAtSeconds,
-    Long newestAtSeconds,
-    String failure) {
+    @Nullable Long newestAtSeconds,
+    @Nullable String failure) {
+  /** The name of its entry in {@code status.backups}. */
+  public static final String BACKUP_NAME = "export";
+
   public static final int MAX_HOURS = 720;
   public static final int MAX_KEPT = 1000;
 
@@ -98,7 +102,7 @@ public record ExportSchedule(
         why.substring(0, Math.min(why.length(), MAX_FAILURE)));
   }
 
-  private ExportSchedule with(Instant due, Long newest, String why) {
+  private ExportSchedule with(Instant due, @Nullable Long newest, @Nullable String why) {
     return new ExportSchedule(id, url, everyHours, keep, due.getEpochSecond(), newest, why);
   }
 

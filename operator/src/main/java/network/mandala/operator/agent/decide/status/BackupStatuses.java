@@ -138,7 +138,7 @@ record BackupStatuses(Observed observed, Instant now) {
   private BackupStatus ofExports(ExportSchedule exports) {
     var series =
         new Series(
-            "export",
+            ExportSchedule.BACKUP_NAME,
             null,
             BackupOwner.TENANT,
             newest(exports.newest().stream()).orElse(null),

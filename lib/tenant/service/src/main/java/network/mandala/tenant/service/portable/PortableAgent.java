@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.agent.application.ExportSchedule;
 import network.mandala.agent.application.ImportRecord;
 import network.mandala.agent.application.MoveStop;
 import network.mandala.agent.spec.FieldSet;
@@ -293,6 +294,11 @@ public record PortableAgent(Agent agent, List<Agent> application) {
       notes.add(
           "The archive does not share the domain %s. After an import, share it again with 'mandala domains share', unless it is shared there."
               .formatted(domain));
+    }
+    if (ExportSchedule.of(agent).isPresent()) {
+      notes.add(
+          "The scheduled exports of %s are not copied. After an import or a move, start them there with 'mandala agent schedule-export'."
+              .formatted(name()));
     }
     spec.env()
         .forEach(

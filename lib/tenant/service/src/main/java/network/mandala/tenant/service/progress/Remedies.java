@@ -2,11 +2,17 @@ package network.mandala.tenant.service.progress;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
+import network.mandala.agent.application.ExportSchedule;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.agent.BackupOwner;
+import network.mandala.crds.agent.BackupState;
+import network.mandala.crds.agent.BackupStatus;
 import network.mandala.crds.agent.RunResult;
 import network.mandala.crds.agent.Schedule;
 import network.mandala.crds.condition.Actor;
@@ -42,8 +48,8 @@ record Remedies(Agent agent) {
           forAgent(Remedy.SHOW_BUILD_LOG, "Show the build log", "log.build");
       case CONFIGURATION_MISSING ->
           forAgent(Remedy.SHOW_VARIABLES, "Show variables", "variable.list");
-      case DATABASE_FAILED, SCHEDULED_BACKUP_MISSING ->
-          forAgent(Remedy.SHOW_DATABASES, "Show databases", "database.list");
+      case DATABASE_FAILED -> showDatabases();
+      case SCHEDULED_BACKUP_MISSING -> isOnlyTheExportOverdue() ? showSettings() : showDatabases();
       case HOST_TAKEN, DOMAIN_UNVERIFIED, DOMAIN_PROOF_MISSING, CERTIFICATE_REFUSED ->
           new Remedy(Remedy.SHOW_DOMAINS, "Show domains", "domain.list", Map.of());
       // The balance also tells a daily limit from missing money.
@@ -62,6 +68,15 @@ record Remedies(Agent agent) {
     return reason == AgentReason.OUT_OF_MEMORY || reason == AgentReason.CRASH_LOOPING
         ? showSettings()
         : of(reason);
+  }
+
+  private boolean isOnlyTheExportOverdue() {
+    return Stream.ofNullable(agent.getStatus())
+        .flatMap(status -> status.backups().stream())
+        .filter(it -> it.owner() == BackupOwner.TENANT && it.state() == BackupState.OVERDUE)
+        .map(BackupStatus::name)
+        .toList()
+        .equals(List.of(ExportSchedule.BACKUP_NAME));
   }
 
   /** The status lists a program that runs once among the release commands, newest first. */
@@ -151,6 +166,10 @@ record Remedies(Agent agent) {
         "Return to the newest release",
         "agent.rollback",
         Map.of("agent", name(), "release", "newest"));
+  }
+
+  private Remedy showDatabases() {
+    return forAgent(Remedy.SHOW_DATABASES, "Show databases", "database.list");
   }
 
   private Remedy showLogs() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.agent.application.ExportSchedule;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
@@ -35,6 +36,21 @@ class PortableAgentTest {
         .singleElement()
         .asString()
         .contains("shop.example.com", "mandala domains share");
+  }
+
+  @Test
+  void anArchiveSaysThatItLacksTheScheduleOfExports() {
+    var agent = imported("", "");
+    var schedule = new ExportSchedule("id", "https://s3.example.com/shop", 1, 1, 0, null, null);
+    agent
+        .getMetadata()
+        .getAnnotations()
+        .put(ResourceAnnotations.EXPORT_SCHEDULE, schedule.annotation());
+
+    assertThat(new PortableAgent(agent, List.of(agent)).notes())
+        .singleElement()
+        .asString()
+        .contains("shop", "mandala agent schedule-export");
   }
 
   @Test

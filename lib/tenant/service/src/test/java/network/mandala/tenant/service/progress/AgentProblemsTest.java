@@ -273,6 +273,19 @@ class AgentProblemsTest {
         .containsExactly(label);
   }
 
+  @ParameterizedTest
+  @CsvSource({"Overdue, Show databases", "Scheduled, Show settings"})
+  void anOverdueExportAloneDoesNotLeadToTheDatabases(String ofDatabase, String label) {
+    var agent =
+        withStatus(
+            "",
+            "backups: [{name: redis, owner: Tenant, state: %s}, {name: export, owner: Tenant, state: Overdue}]"
+                .formatted(ofDatabase));
+
+    assertThat(new Remedies(agent).of(AgentReason.SCHEDULED_BACKUP_MISSING).label())
+        .isEqualTo(label);
+  }
+
   @Test
   void everyRemedyIsACallThatItsOperationTakes() {
     for (var reason : AgentReason.values()) {
