@@ -91,7 +91,7 @@ class MovingIT {
 
       Web.get(url + "write");
       assertThat(Web.get(url).body()).contains("ordered,ordered");
-      withPassphrase(other, "import", file, "--name=store", "--replace").ok();
+      withPassphrase(other, "import", file, "--name=store", "--replace", "--yes").ok();
       assertThat(Web.awaitWords(url, "ordered")).isEqualTo(before);
 
       // tests/release/test-move.sh has a second installation, but none with PostgreSQL.

@@ -8,9 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mandala.cli.connection.TargetOption;
+import network.mandala.cli.console.ConfirmOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.database.ArchivedDatabase;
 import network.mandala.cli.follow.Polling;
@@ -42,6 +44,7 @@ final class ImportCommand implements Runnable {
   @Mixin private TargetOption target;
   @Mixin private ProjectOption project;
   @Mixin private BucketOption bucket;
+  @Mixin private ConfirmOption confirmation;
   @Mixin private TimeoutOption timeout = new TimeoutOption("30m");
 
   @Parameters(
@@ -74,6 +77,12 @@ final class ImportCommand implements Runnable {
     if (!bucket.isGiven() && !Files.isRegularFile(file)) {
       throw new Failure("there is no file " + file);
     }
+    if (replace) {
+      confirmation.requireExplicit(
+          "the program and all data of "
+              + Objects.requireNonNullElse(
+                  name, "the application that the archive " + file + " replaces"));
+    }
     var console = output.console();
     var given = new HashMap<String, String>();
     secrets.forEach(
@@ -99,12 +108,10 @@ final class ImportCommand implements Runnable {
         var at = target.open()) {
       var api = at.project(project.name());
       var main = Objects.requireNonNullElse(name, archive.application().agents().getFirst().name());
+      var steps = new Steps(api, console, timeout, given, replace ? console::progress : _ -> {});
       var loader =
           new ApplicationImport(
-              api,
-              new HeldDataPods(api, console, timeout),
-              new Steps(api, console, timeout, given),
-              console::progress);
+              api, new HeldDataPods(api, console, timeout), steps, console::progress);
       var result =
           replace
               ? new Promotion(loader, new Polling(console).upTo(timeout.duration()))
@@ -130,8 +137,17 @@ final class ImportCommand implements Runnable {
   }
 
   record Steps(
-      ProjectApi project, Console console, TimeoutOption timeout, Map<String, String> given)
+      ProjectApi project,
+      Console console,
+      TimeoutOption timeout,
+      Map<String, String> given,
+      Consumer<String> undoAdvice)
       implements ApplicationImport.Steps {
+    /** For new agents, whose databases have no data to bring back. */
+    Steps(ProjectApi project, Console console, TimeoutOption timeout, Map<String, String> given) {
+      this(project, console, timeout, given, _ -> {});
+    }
+
     /** The archive chooses the name, so the environment is never searched for it. */
     @Override
     public String secret(String name, List<String> hosts) {
@@ -159,7 +175,7 @@ final class ImportCommand implements Runnable {
 
     @Override
     public List<String> load(String agent, Engine engine, Supplier<InputStream> dump) {
-      return new ArchivedDatabase(project, agent, engine, console, timeout).load(dump);
+      return new ArchivedDatabase(project, agent, engine, console, timeout).load(dump, undoAdvice);
     }
   }
 }

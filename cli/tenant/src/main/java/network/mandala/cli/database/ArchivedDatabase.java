@@ -2,6 +2,7 @@ package network.mandala.cli.database;
 
 import java.io.InputStream;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.follow.Polling;
@@ -36,16 +37,19 @@ public record ArchivedDatabase(
     return new DatabaseRequests(project, DatabaseReference.of(agent, engine, timeout), console);
   }
 
-  /** Replaces its data. Returns notes. */
-  public List<String> load(Supplier<InputStream> dump) {
+  /**
+   * Replaces its data. Returns notes.
+   *
+   * @param undoAdvice learns the command that brings the earlier data back
+   */
+  public List<String> load(Supplier<InputStream> dump, Consumer<String> undoAdvice) {
     prepareLoad();
     try {
-      // Its progress is only advice on undoing, and this database was empty.
       return new DatabaseImport(
               new ImportRequests(requests(), dump::get, true),
               "the dump of %s of %s".formatted(engine.word(), agent),
               "mandala database restore %s %s --from ".formatted(agent, engine.word()),
-              _ -> {})
+              undoAdvice)
           .run()
           .notes();
     } catch (Failure e) {
@@ -58,7 +62,7 @@ public record ArchivedDatabase(
     if (engine != Engine.MYSQL || !failure.getMessage().contains(EMPTY)) {
       throw failure;
     }
-    return "The MySQL database of %s had no tables, so it is empty here. If it had routines or events, create them again."
+    return "The MySQL database of %s had no tables, so nothing was loaded, and any that it had here stay. If it had routines or events, create them again."
         .formatted(agent);
   }
 }

@@ -12,9 +12,9 @@ class ArchivedDatabaseTest {
       new ArchivedDatabase(null, "shop", Engine.MYSQL, null, null);
 
   @Test
-  void aDumpWithoutTablesLeavesANoteAboutItsRoutines() {
+  void aDumpWithoutTablesLeavesANoteAboutEarlierTablesAndItsRoutines() {
     assertThat(database.noteOrThrow(new Failure("it was not imported: the dump has no tables")))
-        .contains("shop", "routines or events");
+        .contains("shop", "any that it had here stay", "routines or events");
   }
 
   @Test
