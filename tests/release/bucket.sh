@@ -1,24 +1,33 @@
-# A real S3 server inside the cluster's network namespace, with its files outside the cluster. Sourced after installation.sh, not run.
+# A real S3 server inside a network namespace, with its files outside the cluster. Sourced by restore.sh and standby.sh, not run.
 # shellcheck shell=bash
 S3_PORT=18333
 
 stop_bucket() { [ ! -f "$WORK/weed.pid" ] || { kill "$(cat "$WORK/weed.pid")"; tail --pid "$(cat "$WORK/weed.pid")" -f /dev/null; rm "$WORK/weed.pid"; }; }
 
-start_bucket() {
-  "$HERE/programs.sh" seaweedfs && mkdir -p weed || return 1
-  [ -f bucket.env ] || printf '%s\n' "S3_URL=http://$NODE_IP:$S3_PORT/backups" S3_ACCESS_KEY_ID=id S3_SECRET_ACCESS_KEY=secret "ENCRYPTION_KEY=$(openssl rand -hex 32)" >bucket.env
-  echo '{"identities": [{"name": "test", "actions": ["Admin"], "credentials": [{"accessKey": "id", "secretKey": "secret"}]}]}' >s3.json
-  nsenter "--net=/run/netns/$NETNS" "$CACHE/bin/weed" server -dir="$WORK/weed" -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.peers=none -master.telemetry=false \
+bucket_settings() { printf '%s\n' "S3_URL=$1" S3_ACCESS_KEY_ID=id S3_SECRET_ACCESS_KEY=secret; }
+
+# Call it in the background: that process becomes the server.
+serve_s3() { # folder, network namespace, address
+  mkdir -p "$1/weed"
+  echo '{"identities": [{"name": "test", "actions": ["Admin"], "credentials": [{"accessKey": "id", "secretKey": "secret"}]}]}' >"$1/s3.json"
+  exec nsenter "--net=$2" "$CACHE/bin/weed" server -dir="$1/weed" -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.peers=none -master.telemetry=false \
     -master.volumeSizeLimitMB=1024 -volume.max=50 -volume.port=18334 -volume.preStopSeconds=0 \
-    -s3 -s3.config=s3.json -s3.ip.bind="$NODE_IP" -s3.port="$S3_PORT" -s3.port.iceberg=0 >weed.log 2>&1 &
+    -s3 -s3.config="$1/s3.json" -s3.ip.bind="$3" -s3.port="$S3_PORT" -s3.port.iceberg=0
+}
+
+put_bucket() { # URL, command that runs curl...
+  "${@:2}" curl -sS --fail --noproxy '*' --aws-sigv4 aws:amz:us-east-1:s3 --user id:secret -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' -X PUT "$1"
+}
+
+start_bucket() {
+  "$HERE/programs.sh" seaweedfs || return 1
+  [ -f bucket.env ] || { bucket_settings "http://$NODE_IP:$S3_PORT/backups"; echo "ENCRYPTION_KEY=$(openssl rand -hex 32)"; } >bucket.env
+  serve_s3 "$WORK" "/run/netns/$NETNS" "$NODE_IP" >weed.log 2>&1 &
   echo $! >weed.pid
   within 120 curl -sS --fail --noproxy '*' "http://$NODE_IP:$S3_PORT/healthz" || { tail weed.log; return 1; }
 }
 
-create_bucket() {
-  start_bucket && within 60 curl -sS --fail --noproxy '*' --aws-sigv4 aws:amz:us-east-1:s3 --user id:secret -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' \
-    -X PUT "http://$NODE_IP:$S3_PORT/backups"
-}
+create_bucket() { start_bucket && within 60 put_bucket "http://$NODE_IP:$S3_PORT/backups"; }
 
 add_bucket_secret() { kubectl -n "$1" create secret generic bucket --from-env-file bucket.env; }
 

@@ -1,8 +1,9 @@
 # The server is a tenant's first provider and is killed, and the local cluster has the standby. Sourced by test-move.sh, not run.
 # Each provider has a certificate authority and a name server of its own, and both name servers say the same about the domain.
 # shellcheck shell=bash disable=SC2154,SC2016 # test-move.sh sets them, and the inner shell expands its arguments
+# shellcheck source=/dev/null
+. "$CHECKOUT/tests/release/bucket.sh"
 SHARED=till.standby.test
-S3_PORT=18333
 LOCAL_HOST=10.40.0.1 # where the pods of the local cluster reach this machine
 LOCAL_NAMES=http://10.43.0.30:8055
 
@@ -18,14 +19,9 @@ in_background() { "$@" </dev/null >>"$work/standby.log" 2>&1 & echo $! >>"$work/
 allow_the_bucket() { echo "bridge: {exports: {allowAddresses: [$INTERNET_IP/32]}}" >>"$work/root/etc/mandala/values.yaml"; }
 
 start_tenants_bucket() {
-  "$HERE/programs.sh" seaweedfs && mkdir "$work/weed" || return 1
-  printf '%s\n' "S3_URL=http://$INTERNET_IP:$S3_PORT/exports" S3_ACCESS_KEY_ID=id S3_SECRET_ACCESS_KEY=secret >"$work/bucket.env"
-  echo '{"identities": [{"name": "test", "actions": ["Admin"], "credentials": [{"accessKey": "id", "secretKey": "secret"}]}]}' >"$work/s3.json"
-  in_background nsenter --net="$work/net/internet" "$BIN/weed" server -dir="$work/weed" -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.peers=none \
-    -master.telemetry=false -master.volumeSizeLimitMB=64 -volume.max=50 -volume.port=18334 -volume.preStopSeconds=0 \
-    -s3 -s3.config="$work/s3.json" -s3.ip.bind="$INTERNET_IP" -s3.port=$S3_PORT -s3.port.iceberg=0
-  within 120 on_internet curl -sS --fail --noproxy '*' --aws-sigv4 aws:amz:us-east-1:s3 --user id:secret -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' \
-    -X PUT "http://$INTERNET_IP:$S3_PORT/exports"
+  local url=http://$INTERNET_IP:$S3_PORT/exports
+  "$HERE/programs.sh" seaweedfs && bucket_settings "$url" >"$work/bucket.env" &&
+    in_background serve_s3 "$work" "$work/net/internet" "$INTERNET_IP" && within 120 put_bucket "$url" on_internet
 }
 
 remove_second_authority() { local_kubectl delete namespace mandala-acme --ignore-not-found --timeout 3m; }
@@ -103,7 +99,7 @@ check_standby() {
   require "the standby gets a certificate while DNS leads to the server" note_certificate
   require "visitors write before and after the next export" write_around_an_export
   require "the server is killed" kill_first
-  require "one command promotes the standby" second agent import till --s3 "$work/bucket.env" --replace
+  require "one command promotes the standby" second agent import till --s3 "$work/bucket.env" --replace --yes
   require "the DNS changes" point_domain_at 11 "$INTERNET_IP"
   check "HTTPS answers with the data of the last export" within 120 shop_has "old exported"
   check "the standby has kept its certificate and its sharing" has_the_same_certificate
