@@ -19,6 +19,7 @@ import network.mandala.cli.network.NetworkOption;
 import network.mandala.cli.project.ProjectOption;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.archive.MoveRecord;
+import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.api.view.AgentChange;
@@ -109,9 +110,9 @@ final class MoveCommand implements Runnable {
         var changes = carryOut(move, origin, console);
         relink(from, there);
         if (undo) {
-          console.answer(() -> "the move of " + name + " is undone", Map.of("undone", name));
+          console.answer(() -> MoveText.undone(name, recorded, force), Map.of("undone", name));
         } else {
-          report(destination, there.options(), optionsOf(from), changes, notes);
+          report(destination, there.options(), deleteCommand(from), changes, notes);
         }
       }
     }
@@ -186,7 +187,12 @@ final class MoveCommand implements Runnable {
       }
       return List.of();
     } catch (IOException | Failure | TenantError e) {
-      throw new Failure(PlainText.lines(String.valueOf(e.getMessage())) + whereItIs(origin), e);
+      boolean isRefused = e instanceof TenantError error && error.code() == ErrorCode.CONFLICT;
+      throw new Failure(
+          PlainText.lines(String.valueOf(e.getMessage()))
+              + whereItIs(origin)
+              + (undo && !force && !isRefused ? "\n" + MoveText.FORCE_ADVICE : ""),
+          e);
     } finally {
       interrupted.cancel();
     }
@@ -224,25 +230,30 @@ final class MoveCommand implements Runnable {
             });
   }
 
-  /** A command without them may reach the copy, whose provider had the last login. */
-  private String optionsOf(Target from) {
+  /** Unless it names the origin, it may reach the copy, whose provider had the last login. */
+  private String deleteCommand(Target from) {
+    var words = new StringBuilder("mandala agent delete " + name + " ");
     if (from instanceof Target.Remote) {
-      return new Copy(from.url(), from.url(), project.name(), List.of()).options();
+      return words + new Copy(from.url(), from.url(), project.name(), List.of()).options();
     }
-    var options = new StringBuilder("--project " + ShellWords.quote(project.name()));
+    var variable = System.getenv("KUBECONFIG");
+    if (variable != null && command.findOption("--kubeconfig").getValue() == null) {
+      words.insert(0, "KUBECONFIG=" + ShellWords.quote(variable) + " ");
+    }
+    words.append("--project ").append(ShellWords.quote(project.name()));
     for (var option : List.of("--kubeconfig", "--context")) {
       Object value = command.findOption(option).getValue();
       if (value != null) {
-        options.append(' ').append(option).append(' ').append(ShellWords.quote(value.toString()));
+        words.append(' ').append(option).append(' ').append(ShellWords.quote(value.toString()));
       }
     }
-    return options.toString();
+    return words.toString();
   }
 
   private void report(
       ProjectApi destination,
       String options,
-      String originOptions,
+      String deleteCommand,
       List<AgentChange> changes,
       List<String> notes) {
     var console = output.console();
@@ -254,7 +265,7 @@ final class MoveCommand implements Runnable {
               .toList();
       var records = MoveText.dnsRecords(agents, destination.domains().list());
       console.answer(
-          () -> MoveText.done(agents, records, options, originOptions),
+          () -> MoveText.done(agents, records, options, deleteCommand),
           Map.of("agents", agents, "dnsRecords", records, "notes", notes));
     } catch (Failure e) {
       throw new Failure(

@@ -12,6 +12,9 @@ import network.mandala.text.PlainText;
 
 /** What a move tells a person. Pure. */
 final class MoveText {
+  static final String FORCE_ADVICE =
+      "If the project or the provider there is gone for good, add --force to --undo. If the copy still runs, both then accept writes.";
+
   /** A record that the tenant sets at their DNS service. */
   record DnsRecord(String name, String type, String value) {}
 
@@ -42,9 +45,9 @@ final class MoveText {
     return records;
   }
 
-  /** Takes the options that name the destination, and those that name the origin. */
+  /** Takes the options that name the destination, and the command that deletes the original. */
   static String done(
-      List<Agent> agents, List<DnsRecord> records, String options, String originOptions) {
+      List<Agent> agents, List<DnsRecord> records, String options, String deleteCommand) {
     var lines = new ArrayList<String>();
     for (var agent : agents) {
       var url = agent.getStatus() == null ? null : agent.getStatus().url();
@@ -61,19 +64,20 @@ final class MoveText {
     }
     lines.add("Commands reach it with " + options);
     lines.add(
-        "The original stays stopped, and its volumes are charged until you run: mandala agent delete %s %s"
-            .formatted(agents.getFirst().getMetadata().getName(), originOptions));
+        "The original stays stopped, and its volumes are charged until you run: " + deleteCommand);
     return PlainText.lines(String.join("\n", lines));
   }
 
-  static String afterFailure(String agent, MoveRecord.Phase phase, boolean isUndo) {
-    return whereItIs(agent, phase, isUndo)
-        + (isUndo
-            ? " If the project or the provider there is gone for good, add --force to --undo."
+  static String undone(String agent, MoveRecord move, boolean isForced) {
+    return "the move of %s is undone".formatted(agent)
+        + (isForced
+            ? PlainText.line(
+                ". Its copy in project %s at %s was not deleted. If it still runs, both accept writes."
+                    .formatted(move.project(), move.url()))
             : "");
   }
 
-  private static String whereItIs(String agent, MoveRecord.Phase phase, boolean isUndo) {
+  static String afterFailure(String agent, MoveRecord.Phase phase, boolean isUndo) {
     return switch (phase) {
       case COPYING ->
           isUndo

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.DomainTarget;
+import network.mandala.tenant.api.archive.MoveRecord;
 import network.mandala.tenant.api.archive.MoveRecord.Phase;
 import network.mandala.tenant.api.view.Domain;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class MoveTextTest {
             domain("blog.example.com", "blog", DomainTarget.AGENT));
 
     var text =
-        MoveText.done(agents, MoveText.dnsRecords(agents, domains), "--remote b", "--remote a");
+        MoveText.done(agents, MoveText.dnsRecords(agents, domains), "--remote b", "delete shop");
 
     assertThat(text.lines().filter(line -> line.startsWith("  ")))
         .containsExactly(
@@ -33,13 +34,15 @@ class MoveTextTest {
             "  api.example.com CNAME shop.b.test",
             "  proof.example.com TXT value",
             "  example.com CNAME site.b.test");
-    assertThat(text).endsWith("mandala agent delete shop --remote a");
+    assertThat(text).endsWith("until you run: delete shop");
   }
 
   @Test
-  void anUndoThatFailsNamesTheWayWithoutItsDestination() {
-    assertThat(MoveText.afterFailure("shop", Phase.MOVED, true)).contains("--force");
-    assertThat(MoveText.afterFailure("shop", Phase.MOVED, false)).doesNotContain("--force");
+  void onlyAForcedUndoWarnsOfTheCopy() {
+    var move = new MoveRecord(Phase.MOVED, "a".repeat(32), "b".repeat(32), "p1", "https://b.test");
+
+    assertThat(MoveText.undone("shop", move, true)).contains("p1 at https://b.test", "both");
+    assertThat(MoveText.undone("shop", move, false)).isEqualTo("the move of shop is undone");
   }
 
   private static Domain domain(String host, String agent, DomainTarget target) {

@@ -26,6 +26,9 @@ public final class ApplicationMove {
   private final String main;
   private final List<AgentChange> started = new ArrayList<>();
 
+  /** Whether an earlier command has begun the move to this destination. */
+  private final boolean goesOn;
+
   /** What the origin is known to have; null without a move. */
   private MoveRecord recorded;
 
@@ -53,8 +56,7 @@ public final class ApplicationMove {
     this.recorded = recorded;
     var random = new SecureRandom();
     var project = destination.project().name();
-    boolean goesOn =
-        recorded != null && recorded.url().equals(url) && recorded.project().equals(project);
+    goesOn = recorded != null && recorded.url().equals(url) && recorded.project().equals(project);
     if (recorded != null && !goesOn) {
       if (recorded.phase() == Phase.MOVED) {
         throw MovePlan.conflict(
@@ -76,7 +78,9 @@ public final class ApplicationMove {
 
   /** Returns the starts at the destination, the main agent's first. */
   public List<AgentChange> finish() throws IOException {
-    requireTwoPlaces();
+    if (!goesOn) {
+      requireTwoPlaces();
+    }
     run(MovePlan.toFinish(loadStage(), main));
     return List.copyOf(started);
   }
@@ -87,6 +91,8 @@ public final class ApplicationMove {
 
   /** Undoes it without a call to the destination. The caller knows that the copy cannot run. */
   public void abandon() {
+    // The record stays until all services run, so that a repeated call finds it.
+    record(own.in(Phase.COPYING));
     record(null);
   }
 
