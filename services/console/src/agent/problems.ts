@@ -6,10 +6,11 @@ import { printable, withLocalTimes } from '../format';
 
 export type Problem = Result<'agent.problems'>[number];
 
-/** The settings of volumes and databases are on the Data tab. */
+/** Volumes, databases and their backups are on the Data tab. */
 export const isAboutData = ({ status }: Agent, { reason }: Problem): boolean =>
   reason === 'DiskLimitExceeded' ||
   reason === 'InsufficientDisk' ||
+  reason === 'ScheduledBackupMissing' ||
   Boolean(status?.conditions?.some((condition) => condition.type === 'DatabasesReady' && condition.reason === reason));
 
 /** Only the Ready condition says that an earlier release serves, and a problem may come from another one. */

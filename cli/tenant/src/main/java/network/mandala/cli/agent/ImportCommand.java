@@ -78,7 +78,7 @@ final class ImportCommand implements Runnable {
       throw new Failure("there is no file " + file);
     }
     if (replace) {
-      confirmation.requireExplicit(
+      confirmation.requirePossible(
           "the program and all data of "
               + Objects.requireNonNullElse(
                   name, "the application that the archive " + file + " replaces"));
@@ -108,6 +108,12 @@ final class ImportCommand implements Runnable {
         var at = target.open()) {
       var api = at.project(project.name());
       var main = Objects.requireNonNullElse(name, archive.application().agents().getFirst().name());
+      if (replace) {
+        confirmation.requireExplicit(
+            PlainText.line(
+                "the program and all data of %s in project %s at %s"
+                    .formatted(main, project.name(), at.url())));
+      }
       var steps = new Steps(api, console, timeout, given, replace ? console::progress : _ -> {});
       var loader =
           new ApplicationImport(

@@ -20,10 +20,15 @@ public final class ConfirmOption {
 
   /** For what cannot be undone: without a terminal, {@code --yes} is needed. */
   public void requireExplicit(String loss) {
+    requirePossible(loss);
+    require("Delete " + loss + "?");
+  }
+
+  /** Fails before any work if the question that follows could not be asked. */
+  public void requirePossible(String loss) {
     if (!yes && !hasTerminal()) {
       throw new Failure("this deletes " + loss + ": confirm it with --yes");
     }
-    require("Delete " + loss + "?");
   }
 
   private static boolean hasTerminal() {

@@ -50,7 +50,10 @@ record DatabaseImport(Steps steps, String file, String undo, Consumer<String> pr
   /** The result has the notes of both steps. */
   Staged run() {
     var staged = stage();
-    progress.accept("loading the dump. To undo the import: " + undo + staged.previous());
+    progress.accept(
+        "loading the dump. To bring back this database's earlier data: "
+            + undo
+            + staged.previous());
     try {
       var notes = Stream.concat(staged.notes().stream(), steps.restore(staged.imported()).stream());
       return new Staged(staged.previous(), staged.imported(), notes.distinct().toList());

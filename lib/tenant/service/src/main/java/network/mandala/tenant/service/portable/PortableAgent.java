@@ -297,7 +297,7 @@ public record PortableAgent(Agent agent, List<Agent> application) {
     }
     if (ExportSchedule.of(agent).isPresent()) {
       notes.add(
-          "The scheduled exports of %s are not copied. After an import or a move, start them there with 'mandala agent schedule-export'."
+          "The scheduled exports of %s are not copied. Once the copy has taken over, start them there with 'mandala agent schedule-export'. A standby's exports would pass for the newest."
               .formatted(name()));
     }
     spec.env()

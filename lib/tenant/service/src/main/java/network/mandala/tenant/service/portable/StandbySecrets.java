@@ -31,7 +31,14 @@ public record StandbySecrets(List<Agent> present, List<ArchivedAgent> archived) 
         it -> others.put(it.getMetadata().getName(), Json.PLAIN.valueToTree(it.getSpec())));
     archived.forEach(it -> others.put(it.name(), it.spec()));
     others.remove(agent.name());
-    var shared = new TreeMap<>(agent.secrets().generated());
+    // On the way back from a standby, a secret that is generated here comes as a given one.
+    var here = find(agent).orElseThrow().getSpec();
+    var names = agent.spec().path("generatedSecrets").valueStream().map(JsonNode::asText).toList();
+    var shared = new TreeMap<>(agent.secrets().given());
+    shared.keySet().retainAll(names);
+    shared.keySet().retainAll(here.generatedSecrets());
+    shared.keySet().removeAll(here.secretEnv().keySet());
+    shared.putAll(agent.secrets().generated());
     shared
         .keySet()
         .removeIf(
@@ -68,8 +75,8 @@ public record StandbySecrets(List<Agent> present, List<ArchivedAgent> archived) 
     var secrets = agent.secrets();
     var shared = sharedBy(agent);
     var given = new TreeMap<>(secrets.generated());
-    given.keySet().removeAll(shared.keySet());
     given.putAll(secrets.given());
+    given.entrySet().removeAll(shared.entrySet());
     return agent.with(new ArchivedSecrets(given, shared, secrets.build(), secrets.missing()));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,22 @@ class StandbySecretsTest {
     var project = List.of(present("shop", ""), present("report", "env: {A: '${{shop.OWN}}'}"));
 
     assertThat(new StandbySecrets(project, List.of(SHOP)).sharedBy(SHOP)).containsOnlyKeys("OWN");
+  }
+
+  @Test
+  void aSecretThatTheStandbyHadAsAGivenOneIsSharedAgainOnTheWayBack() {
+    var back =
+        archived("shop", "").with(new ArchivedSecrets(Map.of("OWN", "own"), null, null, null));
+    ((ObjectNode) back.spec()).putArray("generatedSecrets").add("OWN");
+    var project =
+        List.of(
+            present("shop", "generatedSecrets: [OWN]"),
+            present("report", "env: {A: '${{shop.OWN}}'}"));
+
+    var secrets = new StandbySecrets(project, List.of(back)).apply(back).secrets();
+
+    assertThat(secrets.generated()).isEqualTo(Map.of("OWN", "own"));
+    assertThat(secrets.given()).isEmpty();
   }
 
   @Test
