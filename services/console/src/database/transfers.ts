@@ -1,7 +1,7 @@
 /** Carries dumps between the browser and a database's one-off pod. */
 import { ApiError, operation } from '../api/client';
 import { whileAttended } from '../terminal/attended';
-import { pipe } from '../terminal/exec';
+import { download, pipe } from '../terminal/exec';
 import { inOneOffPod, type OneOff, poll } from '../terminal/oneOff';
 import { checkGzip, packDump } from './dump';
 import { type Engine, tool } from './engines';
@@ -53,7 +53,10 @@ async function ask({ project, agent, engine, progress }: Database, kind: keyof t
 /** The dump is in gzip, and whole. */
 export async function exportDump(database: Database): Promise<Blob> {
   try {
-    const { output } = await runTool(database, 'Receiving the dump', tool('export'));
+    const output = await inOneOffPod(database, (pod) => {
+      database.progress('Receiving the dump');
+      return download(`/projects/${database.project}/agents/${database.agent}`, pod, tool('export'));
+    });
     await checkGzip(output);
     return output;
   } catch (error) {

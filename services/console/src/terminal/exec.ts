@@ -12,6 +12,8 @@ export interface Program {
 const INPUT_BYTES = 256 << 10;
 const MOST_ERROR_CHARACTERS = 8000;
 const CHUNKS_PER_BLOB = 256;
+const END_MARK = 'mandala: the output ends here';
+const AWAIT_READER = '"$@" </dev/null || exit; printf %s "$0"; read -r line || true';
 
 export const toBase64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 export const fromBase64 = (text: string) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
@@ -35,12 +37,19 @@ async function sendInput(path: `${AgentPath}/exec/${string}/input`, input: Blob,
 }
 
 /** Fails with the end of the command's standard error, unless it exits with 0. */
-export async function pipe(agentPath: AgentPath, program: Program, input?: Blob): Promise<{ output: Blob; errors: string }> {
+export async function pipe(
+  agentPath: AgentPath,
+  program: Program,
+  input?: Blob | Promise<Blob>,
+  onOutput?: (bytes: Uint8Array) => void,
+): Promise<{ output: Blob; errors: string }> {
   const { id, eventsUrl } = await request('POST', `${agentPath}/exec`, { body: { ...program, inputFollows: Boolean(input) } });
   const ended = new AbortController();
   const { body } = await send(eventsUrl, { signal: ended.signal });
   // A command that has ended refuses input. Its own last words say more, so they get a moment to arrive.
-  if (input) sendInput(`${agentPath}/exec/${id}/input`, input, ended.signal).catch((error) => setTimeout(() => ended.abort(error), 3000));
+  Promise.resolve(input)
+    .then((known) => known && sendInput(`${agentPath}/exec/${id}/input`, known, ended.signal))
+    .catch((error) => setTimeout(() => ended.abort(error), 3000));
   const decoder = new TextDecoder();
   let output: BlobPart[] = [];
   let errors = '';
@@ -48,7 +57,11 @@ export async function pipe(agentPath: AgentPath, program: Program, input?: Blob)
     for await (const { name, data } of body ? events(body) : []) {
       // The browser can keep a blob on disk.
       if (output.length > CHUNKS_PER_BLOB) output = [new Blob(output)];
-      if (name === 'output') output.push(fromBase64(JSON.parse(data).data));
+      if (name === 'output') {
+        const bytes = fromBase64(JSON.parse(data).data);
+        output.push(bytes);
+        onOutput?.(bytes);
+      }
       if (name === 'errors')
         errors = (errors + decoder.decode(fromBase64(JSON.parse(data).data), { stream: true })).slice(-MOST_ERROR_CHARACTERS);
       if (name !== 'end') continue;
@@ -60,4 +73,19 @@ export async function pipe(agentPath: AgentPath, program: Program, input?: Blob)
   } finally {
     ended.abort();
   }
+}
+
+/** Kubernetes drops what a slow reader has not taken when a command ends. So a shell prints a mark behind the output, and waits for a line. */
+export async function download(agentPath: AgentPath, pod: string, command: string[]): Promise<Blob> {
+  let confirm = () => {};
+  const line = new Promise<Blob>((resolve) => {
+    confirm = () => resolve(new Blob(['\n']));
+  });
+  let tail = '';
+  const { output } = await pipe(agentPath, { pod, command: ['/bin/sh', '-c', AWAIT_READER, END_MARK, ...command] }, line, (bytes) => {
+    tail = (tail + String.fromCharCode(...bytes.subarray(-END_MARK.length))).slice(-END_MARK.length);
+    if (tail === END_MARK) confirm();
+  });
+  if (tail !== END_MARK) throw new Error('the connection was cut off');
+  return output.slice(0, -END_MARK.length);
 }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import network.mandala.accounting.price.PriceListJson;
 import network.mandala.cli.agent.AgentPush;
@@ -473,9 +474,12 @@ class TenantContractIT {
         .noneMatch(copy -> copy.name().equals(redis.get().backup().message()));
     try (var pod = new HeldPod(project, "till", Engine.REDIS)) {
       var out = new ByteArrayOutputStream();
-      pod.await(CONSOLE, TIMEOUT)
-          .pipe(List.of("printenv", "DATABASE_HOST"), CommandPipe.Input.NONE, out);
+      var shell = pod.await(CONSOLE, TIMEOUT);
+      shell.pipe(List.of("printenv", "DATABASE_HOST"), CommandPipe.Input.NONE, out);
       assertThat(out).hasToString("till-redis\n");
+      var slow = new SlowReader();
+      shell.download(List.of("head", "-c", "24000000", "/dev/zero"), slow);
+      assertThat(slow.size()).isEqualTo(24_000_000);
     }
     project.oneOffs().holdDump("till", "0123abcd", Engine.REDIS);
     project.oneOffs().release("till", "0123abcd");
@@ -483,6 +487,15 @@ class TenantContractIT {
     soon.until(
         redis::get,
         status -> id.equals(status.rotation()) && status.state() == DatabaseState.READY);
+  }
+
+  /** Takes a megabyte a second, so that Kubernetes still has output when its command ends. */
+  private static final class SlowReader extends ByteArrayOutputStream {
+    @Override
+    public synchronized void write(byte[] bytes, int offset, int length) {
+      LockSupport.parkNanos(length * 1000L);
+      super.write(bytes, offset, length);
+    }
   }
 
   private static void removal(ProjectApi project) {

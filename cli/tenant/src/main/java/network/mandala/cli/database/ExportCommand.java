@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.tenant.service.exec.CommandPipe;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
 import network.mandala.terminal.file.TemporaryFile;
@@ -44,7 +43,7 @@ final class ExportCommand implements Runnable {
               new DatabaseRequests(at.project(reference.project()), reference, console).tools();
           var out = Files.newOutputStream(packed.path())) {
         pod.await(console, reference.timeout())
-            .pipe(DatabaseRequests.tool("export", List.of()), CommandPipe.Input.NONE, out);
+            .download(DatabaseRequests.tool("export", List.of()), out);
       }
       if (piped) {
         unpack(packed, new FileOutputStream(FileDescriptor.out));

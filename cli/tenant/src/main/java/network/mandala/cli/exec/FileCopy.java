@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
-import network.mandala.tenant.service.exec.CommandPipe;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.file.TemporaryFile;
@@ -60,7 +59,7 @@ public record FileCopy(PodShell shell, Console console) {
     var target = Files.isDirectory(local) && !name.equals("..") ? local.resolve(name) : local;
     try (var file = TemporaryFile.create()) {
       try (var out = Files.newOutputStream(file.path())) {
-        shell.pipe(command("get", remote), CommandPipe.Input.NONE, out);
+        shell.download(command("get", remote), out);
       }
       try (var in = new BufferedInputStream(Files.newInputStream(file.path()))) {
         if (in.read() == 'd') {

@@ -29,4 +29,9 @@ public record PodShell(ProjectApi project, String agent, String pod) {
       throws IOException {
     return new CommandPipe(project, agent, pod).run(command, input, output);
   }
+
+  /** As {@link CommandPipe#download}. */
+  public String download(List<String> command, OutputStream output) throws IOException {
+    return new CommandPipe(project, agent, pod).download(command, output);
+  }
 }

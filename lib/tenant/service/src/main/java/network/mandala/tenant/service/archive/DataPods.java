@@ -21,6 +21,11 @@ public interface DataPods {
     /** Returns the end of the command's standard error, or fails with it unless it exits with 0. */
     String pipe(List<String> command, InputStream input, OutputStream output) throws IOException;
 
+    /** The same for a command without input, whose output may be large. */
+    default String download(List<String> command, OutputStream output) throws IOException {
+      return pipe(command, InputStream.nullInputStream(), output);
+    }
+
     @Override
     void close();
   }

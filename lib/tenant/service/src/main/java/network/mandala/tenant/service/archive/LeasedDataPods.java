@@ -76,6 +76,11 @@ public record LeasedDataPods(ProjectApi project, Waiting waiting, UnaryOperator<
     }
 
     @Override
+    public String download(List<String> command, OutputStream output) throws IOException {
+      return new CommandPipe(project, agent, pod).download(command, output);
+    }
+
+    @Override
     public void close() {
       lease.close();
     }

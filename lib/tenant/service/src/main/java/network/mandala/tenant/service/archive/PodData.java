@@ -78,10 +78,7 @@ public record PodData(DataPods.Shell shell, int blocks) {
     var counted = new CountingOutputStream(out);
     for (long before = -1; counted.getByteCount() > before; ) {
       before = counted.getByteCount();
-      shell.pipe(
-          shell(script, "read", folder, String.valueOf(blocks)),
-          InputStream.nullInputStream(),
-          counted);
+      shell.download(shell(script, "read", folder, String.valueOf(blocks)), counted);
     }
     return shell.pipe(
         shell(script, "end", folder),

@@ -67,6 +67,17 @@ public record CommandPipe(ProjectApi project, String agent, String pod) {
     }
   }
 
+  /** The same for a command without input, whose output may be large. */
+  public String download(List<String> command, OutputStream output) throws IOException {
+    try (var confirmed = new ConfirmedOutput(output)) {
+      var errors = run(ConfirmedOutput.command(command), confirmed::confirm, confirmed);
+      if (!confirmed.isWhole()) {
+        throw new IOException("the connection was cut off before the end of the data");
+      }
+      return errors;
+    }
+  }
+
   private static String receive(
       ExecSession session, OutputStream output, AtomicReference<IOException> inputFailure)
       throws IOException, InterruptedException {
