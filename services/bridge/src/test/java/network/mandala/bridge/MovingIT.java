@@ -613,6 +613,21 @@ class MovingIT {
   }
 
   @Test
+  void aForcedUndoKeepsItsRecordUntilTheServicesRun() throws IOException {
+    var move = new Move();
+    move.cutOff(4);
+    move.changesLeft = 1;
+    assertThatThrownBy(move.command()::abandon).hasMessageContaining("the client died");
+    assertThat(MoveRecord.of(move.from.api.agents().get("shop"))).isPresent();
+    assertThat(move.from.api.agents().list()).allMatch(agent -> MoveStop.of(agent).isEmpty());
+    move.changesLeft = Integer.MAX_VALUE;
+
+    move.command().abandon();
+
+    move.assertRunsAtOrigin();
+  }
+
+  @Test
   void aMoveThatAnotherCommandHasTakenOverStartsNothing() throws IOException {
     var move = new Move();
     move.beforeLoad =

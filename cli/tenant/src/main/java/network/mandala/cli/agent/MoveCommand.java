@@ -247,6 +247,7 @@ final class MoveCommand implements Runnable {
         words.append(' ').append(option).append(' ').append(ShellWords.quote(value.toString()));
       }
     }
+    target.standardContext().ifPresent(it -> words.append(" --context " + ShellWords.quote(it)));
     return words.toString();
   }
 

@@ -81,8 +81,7 @@ final class MoveText {
     return switch (phase) {
       case COPYING ->
           isUndo
-              ? "The move no longer stops %s. Run the same command again to delete the copy."
-                  .formatted(agent)
+              ? "The undo of %s is not finished. Run the same command again.".formatted(agent)
               : "%s stays where it was. Run the same command again, or add --undo to delete the copy."
                   .formatted(agent);
       case STOPPED ->

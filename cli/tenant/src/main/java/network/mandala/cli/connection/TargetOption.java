@@ -1,6 +1,7 @@
 package network.mandala.cli.connection;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import network.mandala.cli.remote.ProviderLogin;
@@ -61,6 +62,14 @@ public final class TargetOption {
   /** Whether an option or KUBECONFIG chooses the target. */
   public boolean isChosen() {
     return remote.isNamed() || kubeconfig.isNamed() || KubeconfigOption.isInEnvironment();
+  }
+
+  /** The context of {@code ~/.kube/config}, if no other cluster comes before that file. */
+  public Optional<String> standardContext() {
+    var environment = System.getenv();
+    return kubeconfig.find(environment).isPresent()
+        ? Optional.empty()
+        : kubeconfig.standard(environment).map(KubeconfigContext::name);
   }
 
   /** A bridge that a file names, and where the person has logged in. The caller closes it. */
