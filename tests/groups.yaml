@@ -37,7 +37,7 @@ onlyIfRead:
 shards:
   - [data, day-two]
   - [builds, applications]
-  - [workloads, tenants]
+  - [workloads, tenants, archives]
   - [examples, contract, strangers, assistants]
   - [access, doctor]
   - [nodes, clone, lifecycle]
@@ -133,12 +133,19 @@ groups:
     cluster: installed
     images: ["postgres:18", "node:22-build", "mongo:8", "redis:8"]
 
+  - name: archives
+    about: An application is exported, deleted, and imported
+    minutes: 10
+    sources: [cli/tenant, lib/base/kubernetes, lib/tenant, operator, services/bridge]
+    classes: [tests.e2e.MovingIT]
+    cluster: installed
+    images: ["postgres:18", "node:22-build"]
+
   - name: moving
-    about: An application is exported, deleted, and imported; one moves to a server in a container under a writing client; and a standby outlives that server
-    minutes: 38
+    about: An application moves to a server in a container under a writing client, and a standby outlives that server
+    minutes: 28
     sources: [cli/tenant, lib/base/bucket, lib/base/kubernetes, lib/tenant, operator, services/bridge]
     prepare: [tests/cluster/fill-cache.sh, mandala package]
-    classes: [tests.e2e.MovingIT]
     script: tests/release/test-move.sh
     reads: [tests/release/**]
     cluster: installed
