@@ -604,6 +604,8 @@ class MovingIT {
     var projects = move.to.api.projects();
     move.to.api.api().deleteProject(move.to.api.name());
     await().until(() -> TenantError.ifFound(projects::get).isEmpty());
+    // No operator runs here that would remove them with their project.
+    API.client().resources(Agent.class).inNamespace(move.to.namespace).delete();
     assertThatThrownBy(move.command()::undo).extracting("code").isEqualTo(ErrorCode.NOT_FOUND);
     assertThat(MoveStop.of(move.from.api.agents().get("shop"))).isPresent();
 
