@@ -32,9 +32,11 @@ funding: {welcomeSatoshis: $WELCOME}
 prometheus: {scrapeInterval: 10s}
 diskLimits: {keepFreePercent: 1}
 K
+  # The local image has Prometheus 2.34, which refuses to start with a setting of later versions.
   helm install mandala "oci://$PUBLIC/release/charts/mandala" --namespace "$NAMESPACE" --create-namespace --wait --timeout 8m \
+    --post-renderer sed --post-renderer-args /out_of_order_time_window/d \
     --set domain=localhost --set prometheus.enabled=true -f host.yaml -f values.yaml --set-file trust.bundle=roots.pem ||
-    { kubectl -n "$NAMESPACE" get pods,events; return 1; }
+    { kubectl -n "$NAMESPACE" get events,pods; return 1; }
 }
 
 found_the_ingress_controller() { [ "$(kubectl -n "$NAMESPACE" get ingress mandala-bridge -o 'jsonpath={.spec.ingressClassName}')" = traefik ]; }
