@@ -96,7 +96,7 @@ class ExportDownloadIT {
 
   @Test
   void theFileComesOnceThroughAnyReplicaAndTheAuditLogShowsIt() throws Exception {
-    var shop = new Shop("a1", LARGE_BYTES);
+    var shop = new Shop("e0a1", LARGE_BYTES);
     var export = shop.export();
 
     var reply = export.open(other);
@@ -126,7 +126,7 @@ class ExportDownloadIT {
 
   @Test
   void anOwnersSchedulePutsTheSameArchiveIntoABucket() throws IOException {
-    var shop = new Shop("c1", LARGE_BYTES);
+    var shop = new Shop("e0c1", LARGE_BYTES);
     var admin = bridge.person("c2");
     shop.setRoles(Role.OWNER, admin, Role.ADMIN);
     await()
@@ -175,7 +175,7 @@ class ExportDownloadIT {
 
   @Test
   void anAdminAShortPassphraseAndAnUnknownAgentAreRefusedBeforeAnyDownload() {
-    var shop = new Shop("a2", 0);
+    var shop = new Shop("e0a2", 0);
     var admin = bridge.person("a3");
     shop.setRoles(Role.OWNER, admin, Role.ADMIN);
 
@@ -189,7 +189,7 @@ class ExportDownloadIT {
 
   @Test
   void aFailureHalfwayCutsTheConnectionAndTheStatusSaysWhy() throws Exception {
-    var shop = new Shop("a4", LARGE_BYTES);
+    var shop = new Shop("e0a4", LARGE_BYTES);
     var export = shop.export();
     var file = folder.resolve("cut.tar.age");
 
@@ -205,25 +205,25 @@ class ExportDownloadIT {
 
   @Test
   void aReaderThatStallsHoldsOnlyItsOwnProjectsTurnAndLosesIt() throws Exception {
-    var shop = new Shop("a5", LARGE_BYTES);
+    var shop = new Shop("e0a5", LARGE_BYTES);
     var export = shop.export();
     var neverOpened = shop.export();
 
     try (var _ = export.openAndStall(bridge)) {
       assertThat(shop.ask(shop.owner, "shop", PASSPHRASE).status()).isEqualTo(429);
-      new Shop("a6", 0).export().open(bridge).body().transferTo(OutputStream.nullOutputStream());
+      new Shop("e0a6", 0).export().open(bridge).body().transferTo(OutputStream.nullOutputStream());
       SKIPPED_MINUTES.addAndGet(16);
 
       assertThat(export.awaitState("failed").path("message").asText()).contains("15 minutes");
     }
     assertThat(OneOff.of(shop.agent())).isEmpty();
     assertThat(neverOpened.open(bridge).statusCode()).isEqualTo(409);
-    assertThat(shop.ask(bridge.stranger("a5"), "shop", PASSPHRASE).status()).isEqualTo(201);
+    assertThat(shop.ask(bridge.stranger("e0a5"), "shop", PASSPHRASE).status()).isEqualTo(201);
   }
 
   @Test
   void itsUrlsExpireAtEveryReplica() throws Exception {
-    var export = new Shop("a9", 0).export();
+    var export = new Shop("e0a9", 0).export();
     export.awaitState("waiting");
 
     SKIPPED_MINUTES.addAndGet(301);
@@ -237,7 +237,7 @@ class ExportDownloadIT {
 
   @Test
   void itEndsWithItsOwnersRole() throws Exception {
-    var shop = new Shop("a7", LARGE_BYTES);
+    var shop = new Shop("e0a7", LARGE_BYTES);
     var export = shop.export();
 
     try (var _ = export.openAndStall(bridge)) {
@@ -333,7 +333,7 @@ class ExportDownloadIT {
     Export export() {
       var answer = ask(owner, "shop", PASSPHRASE);
       assertThat(answer.status()).as(answer.toString()).isEqualTo(201);
-      return new Export(other.stranger("bb").client(), answer.body());
+      return new Export(other.stranger("e0bb").client(), answer.body());
     }
 
     RawClient.Answer ask(RunningBridge.Person who, String agent, String passphrase) {
