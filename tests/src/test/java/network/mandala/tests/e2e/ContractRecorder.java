@@ -84,7 +84,8 @@ record ContractRecorder(
       forViewers =
           isPublic
               || name.matches(
-                  "spore.rollback|variable.values|push.(prepare|inspect|estimate)|one-off.get|agent.inspect")
+                  "spore.rollback|variable.values|push.(prepare|inspect|estimate)|one-off.get|agent.inspect"
+                      + "|import.check-room|move.writers")
               || (forViewers && !endpoint.operation().needsProviderRights());
     }
     assertThat(isForbidden(viewer, project, endpoint, arguments))

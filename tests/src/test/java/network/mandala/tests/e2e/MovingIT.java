@@ -74,6 +74,7 @@ class MovingIT {
               .findFirst()
               .orElseThrow();
       tenant.run("agent set shop userNamespace=true runAsUser=0 generatedSecrets=SEAL").ok();
+      Web.awaitWords(url, "ENOENT");
       before = Web.get(url + "write").body();
       assertThat(before).contains("migrated,ordered confidential given note:911:912:100640");
 
