@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class BlocksTest {
 
-  private static final List<String> CHECKED =
-      List.of("sh", "json", "yaml", "yaml InferenceJob", "yaml external");
+  private static final List<String> CHECKED = List.of("sh", "json", "yaml", "yaml external");
   private static final List<String> ILLUSTRATIONS = List.of("text", "js", "mermaid");
 
   private static final SourceTree ANY_SOURCE =

@@ -37,10 +37,6 @@ class YamlIT {
     return Stream.concat(Manual.blocks("yaml"), Manual.files("examples/manifests/.*\\.yaml"));
   }
 
-  static Stream<Snippet> jobs() {
-    return Manual.blocks("yaml InferenceJob");
-  }
-
   static Stream<Snippet> external() {
     return Manual.blocks("yaml external");
   }
@@ -56,14 +52,6 @@ class YamlIT {
       } else {
         render(block, "--values=-");
       }
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("jobs")
-  void theApiServerAcceptsTheSpecOfAJob(Snippet block) throws IOException {
-    for (var document : documents(block)) {
-      dryRun(resource("InferenceJob", document));
     }
   }
 

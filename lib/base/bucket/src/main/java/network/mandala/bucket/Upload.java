@@ -101,7 +101,7 @@ final class Upload extends OutputStream {
     if (parts.size() == MAX_PARTS) {
       throw new IOException(
           "%s is larger than %d GiB, the limit for one file in a bucket"
-              .formatted(key, (long) MAX_PARTS * partBytes >> 30));
+              .formatted(key, ((long) MAX_PARTS * partBytes) >> 30));
     }
     if (id == null) {
       id = s3.createMultipartUpload(begin -> begin.bucket(bucket).key(key)).uploadId();
