@@ -3,7 +3,7 @@
 # With "postgres" it measures the compression, checks and load of an import beside psql, and needs root but no cluster.
 # Usage: dev/benchmarks/dump.sh [postgres] [MEGABYTES...]      default: 100 1000
 # MySQL needs the cluster of ./mandala up, and python3. Makes a project of its own, and deletes it. Asserts no time.
-# A MySQL import is slower than mysql alone because it loads the dump twice, and dumps the scratch server and the present data in between.
+# An import is slower than the load alone, because it first uploads the dump and backs up the present data.
 set -euo pipefail
 # shellcheck source=dev/benchmarks/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"

@@ -73,8 +73,8 @@ spec:
               #   ENGINE-restore.sh  restore_copy  loads the gzip file $copy into that server. It calls changes_begin before any step whose failure
               #                                    would leave the data neither old nor new. A failure before that is final, and nothing is undone.
               #   ENGINE-tools.sh    open_shell    runs the engine's client; it has no $work.
-              #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine whose
-              #                                    restore is atomic only checks and renames the file. The process $server is killed at the end.
+              #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine that
+              #                                    restores beside its data only checks and renames the file. The process $server is killed at the end.
               # Lines "note: ..." on the standard error of restore_copy and convert_dump tell the tenant what remains to do.
               set -eu
               umask 077
@@ -134,19 +134,19 @@ spec:
                 dump_database "$(query 'SELECT @@collation_database')"
               }
 
-              dump_database() { # its collation
+              dump_database() { # its collation, options of mysqldump...
                 [ -n "$1" ] || fail "MySQL does not answer"
                 echo "ALTER DATABASE COLLATE $1;"
                 # Only InnoDB has snapshots. With other tables, writers wait for the dump.
                 method=$(query "SELECT IF(COUNT(*), '--lock-tables', '--single-transaction') $of_tables AND engine <> 'InnoDB'")
                 # A view of something that was dropped would end the dump, and no server could create it.
                 query "SELECT table_name $of_tables AND table_type = 'VIEW' AND table_comment <> 'VIEW'" >"$work/views"
-                set --
+                shift
                 while IFS= read -r view; do
                   set -- "$@" "--ignore-table=$DATABASE_NAME.$view"
                   printf '%s\n' "-- Left out: the view $view, which refers to something that does not exist" | tee -a "$work/left-out"
                 done <"$work/views"
-                [ $# = 0 ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
+                [ ! -s "$work/views" ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
                 # From 9.7 on, it complains that this user may not read the server's masking policies. Older ones would complain of the option.
                 if mysqldump --no-defaults --help | grep -q -e --masking-policies; then set -- "$@" --skip-masking-policies; fi
                 # Not --hex-blob: loading a large row would need twice the memory.
@@ -187,26 +187,6 @@ spec:
               SQL
               }
 
-              # Starts an empty server without a network as the process $server, and points the client at it. It does not survive a crash.
-              start_scratch() { # folder of its data, folder of its temporary files
-                set -- --no-defaults --datadir="$1" --tmpdir="$2" --performance-schema=OFF --innodb-buffer-pool-size=64M --innodb-redo-log-capacity=8M \
-                  --innodb-doublewrite=OFF
-                mysqld "$@" --initialize-insecure 2>/tmp/scratch.log || fail_scratch "$(tail -n 3 /tmp/scratch.log)"
-                { echo 'ALTER INSTANCE DISABLE INNODB REDO_LOG;'; setup_sql; } >/tmp/scratch.sql
-                mysqld "$@" --init-file=/tmp/scratch.sql --socket=/tmp/scratch.sock --pid-file=/tmp/scratch.pid --skip-networking --mysqlx=OFF \
-                  --secure-file-priv=NULL --disable-log-bin --event-scheduler=OFF --max-allowed-packet=1G >/tmp/scratch.log 2>&1 &
-                server=$!
-                address=--socket=/tmp/scratch.sock
-                until query 'DO 1' 2>/dev/null; do
-                  kill -0 "$server" || fail_scratch "$(tail -n 3 /tmp/scratch.log)"
-                  sleep 0.5
-                done
-              }
-              fail_scratch() { # the reason, unless it is a full disk
-                if grep -aqE 'No space left|error number 28|errno: 28|is full' /tmp/scratch.log; then fail "No space left on device"; fi
-                fail "$1"
-              }
-
               # Copies SQL, and changes what ties it to another server. With a file for programs it is part of a load, and prints notes.
               rewrite() { # database, [file for programs]
                 LC_ALL=C awk -v target="$1" -v final="$DATABASE_NAME" -v programs="${2:-}" -v work="$work" -v keeps_definers="${for_installation:-}" \
@@ -218,6 +198,8 @@ spec:
               tokenizer() {
                 cat <<'AWK'
               BEGIN { FS = "\n"; delimiter = ";"; escapes = 1 }
+              # A load beside the agent's database must not reach it by its name.
+              BEGIN { if (target != final) source[final] }
               NR == 1 { sub(/^\357\273\277/, ""); crlf = /\r$/ }
               {
                 lost_cr = crlf && sub(/\r$/, "")
@@ -481,7 +463,7 @@ spec:
               function find_databases(program,  i, is_table, level, lists_tables, is_call, after_list) {
                 for (i = 1; i <= count; i++) if (word[i] != "'" && name(i) in source && word[i + 1] != ".") is_table[name(i)]
                 for (i = 1; i <= count; i++) {
-                  if (program && target == final) note_names(program, i)
+                  if (program) note_names(program, i)
                   after_list = lists_tables[level + 0] && word[i - 1] ~ /^(FROM|(STRAIGHT_)?JOIN|UPDATE|[,(])$/
                   if (word[i] == "(") { lists_tables[++level] = after_list; is_call[level] = word[i - 1] ~ /^(EXTRACT|TRIM|SUBSTR(ING)?|MID)$/ }
                   else if (word[i] == ")") level--
@@ -943,8 +925,8 @@ spec:
           #   ENGINE-restore.sh  restore_copy  loads the gzip file $copy into that server. It calls changes_begin before any step whose failure
           #                                    would leave the data neither old nor new. A failure before that is final, and nothing is undone.
           #   ENGINE-tools.sh    open_shell    runs the engine's client; it has no $work.
-          #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine whose
-          #                                    restore is atomic only checks and renames the file. The process $server is killed at the end.
+          #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine that
+          #                                    restores beside its data only checks and renames the file. The process $server is killed at the end.
           # Lines "note: ..." on the standard error of restore_copy and convert_dump tell the tenant what remains to do.
           set -eu
           umask 077
@@ -1004,19 +986,19 @@ spec:
             dump_database "$(query 'SELECT @@collation_database')"
           }
 
-          dump_database() { # its collation
+          dump_database() { # its collation, options of mysqldump...
             [ -n "$1" ] || fail "MySQL does not answer"
             echo "ALTER DATABASE COLLATE $1;"
             # Only InnoDB has snapshots. With other tables, writers wait for the dump.
             method=$(query "SELECT IF(COUNT(*), '--lock-tables', '--single-transaction') $of_tables AND engine <> 'InnoDB'")
             # A view of something that was dropped would end the dump, and no server could create it.
             query "SELECT table_name $of_tables AND table_type = 'VIEW' AND table_comment <> 'VIEW'" >"$work/views"
-            set --
+            shift
             while IFS= read -r view; do
               set -- "$@" "--ignore-table=$DATABASE_NAME.$view"
               printf '%s\n' "-- Left out: the view $view, which refers to something that does not exist" | tee -a "$work/left-out"
             done <"$work/views"
-            [ $# = 0 ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
+            [ ! -s "$work/views" ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
             # From 9.7 on, it complains that this user may not read the server's masking policies. Older ones would complain of the option.
             if mysqldump --no-defaults --help | grep -q -e --masking-policies; then set -- "$@" --skip-masking-policies; fi
             # Not --hex-blob: loading a large row would need twice the memory.
@@ -1057,26 +1039,6 @@ spec:
           SQL
           }
 
-          # Starts an empty server without a network as the process $server, and points the client at it. It does not survive a crash.
-          start_scratch() { # folder of its data, folder of its temporary files
-            set -- --no-defaults --datadir="$1" --tmpdir="$2" --performance-schema=OFF --innodb-buffer-pool-size=64M --innodb-redo-log-capacity=8M \
-              --innodb-doublewrite=OFF
-            mysqld "$@" --initialize-insecure 2>/tmp/scratch.log || fail_scratch "$(tail -n 3 /tmp/scratch.log)"
-            { echo 'ALTER INSTANCE DISABLE INNODB REDO_LOG;'; setup_sql; } >/tmp/scratch.sql
-            mysqld "$@" --init-file=/tmp/scratch.sql --socket=/tmp/scratch.sock --pid-file=/tmp/scratch.pid --skip-networking --mysqlx=OFF \
-              --secure-file-priv=NULL --disable-log-bin --event-scheduler=OFF --max-allowed-packet=1G >/tmp/scratch.log 2>&1 &
-            server=$!
-            address=--socket=/tmp/scratch.sock
-            until query 'DO 1' 2>/dev/null; do
-              kill -0 "$server" || fail_scratch "$(tail -n 3 /tmp/scratch.log)"
-              sleep 0.5
-            done
-          }
-          fail_scratch() { # the reason, unless it is a full disk
-            if grep -aqE 'No space left|error number 28|errno: 28|is full' /tmp/scratch.log; then fail "No space left on device"; fi
-            fail "$1"
-          }
-
           # Copies SQL, and changes what ties it to another server. With a file for programs it is part of a load, and prints notes.
           rewrite() { # database, [file for programs]
             LC_ALL=C awk -v target="$1" -v final="$DATABASE_NAME" -v programs="${2:-}" -v work="$work" -v keeps_definers="${for_installation:-}" \
@@ -1088,6 +1050,8 @@ spec:
           tokenizer() {
             cat <<'AWK'
           BEGIN { FS = "\n"; delimiter = ";"; escapes = 1 }
+          # A load beside the agent's database must not reach it by its name.
+          BEGIN { if (target != final) source[final] }
           NR == 1 { sub(/^\357\273\277/, ""); crlf = /\r$/ }
           {
             lost_cr = crlf && sub(/\r$/, "")
@@ -1351,7 +1315,7 @@ spec:
           function find_databases(program,  i, is_table, level, lists_tables, is_call, after_list) {
             for (i = 1; i <= count; i++) if (word[i] != "'" && name(i) in source && word[i + 1] != ".") is_table[name(i)]
             for (i = 1; i <= count; i++) {
-              if (program && target == final) note_names(program, i)
+              if (program) note_names(program, i)
               after_list = lists_tables[level + 0] && word[i - 1] ~ /^(FROM|(STRAIGHT_)?JOIN|UPDATE|[,(])$/
               if (word[i] == "(") { lists_tables[++level] = after_list; is_call[level] = word[i - 1] ~ /^(EXTRACT|TRIM|SUBSTR(ING)?|MID)$/ }
               else if (word[i] == ")") level--
@@ -1809,8 +1773,8 @@ spec:
           #   ENGINE-restore.sh  restore_copy  loads the gzip file $copy into that server. It calls changes_begin before any step whose failure
           #                                    would leave the data neither old nor new. A failure before that is final, and nothing is undone.
           #   ENGINE-tools.sh    open_shell    runs the engine's client; it has no $work.
-          #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine whose
-          #                                    restore is atomic only checks and renames the file. The process $server is killed at the end.
+          #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine that
+          #                                    restores beside its data only checks and renames the file. The process $server is killed at the end.
           # Lines "note: ..." on the standard error of restore_copy and convert_dump tell the tenant what remains to do.
           set -eu
           umask 077
@@ -1870,19 +1834,19 @@ spec:
             dump_database "$(query 'SELECT @@collation_database')"
           }
 
-          dump_database() { # its collation
+          dump_database() { # its collation, options of mysqldump...
             [ -n "$1" ] || fail "MySQL does not answer"
             echo "ALTER DATABASE COLLATE $1;"
             # Only InnoDB has snapshots. With other tables, writers wait for the dump.
             method=$(query "SELECT IF(COUNT(*), '--lock-tables', '--single-transaction') $of_tables AND engine <> 'InnoDB'")
             # A view of something that was dropped would end the dump, and no server could create it.
             query "SELECT table_name $of_tables AND table_type = 'VIEW' AND table_comment <> 'VIEW'" >"$work/views"
-            set --
+            shift
             while IFS= read -r view; do
               set -- "$@" "--ignore-table=$DATABASE_NAME.$view"
               printf '%s\n' "-- Left out: the view $view, which refers to something that does not exist" | tee -a "$work/left-out"
             done <"$work/views"
-            [ $# = 0 ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
+            [ ! -s "$work/views" ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
             # From 9.7 on, it complains that this user may not read the server's masking policies. Older ones would complain of the option.
             if mysqldump --no-defaults --help | grep -q -e --masking-policies; then set -- "$@" --skip-masking-policies; fi
             # Not --hex-blob: loading a large row would need twice the memory.
@@ -1923,26 +1887,6 @@ spec:
           SQL
           }
 
-          # Starts an empty server without a network as the process $server, and points the client at it. It does not survive a crash.
-          start_scratch() { # folder of its data, folder of its temporary files
-            set -- --no-defaults --datadir="$1" --tmpdir="$2" --performance-schema=OFF --innodb-buffer-pool-size=64M --innodb-redo-log-capacity=8M \
-              --innodb-doublewrite=OFF
-            mysqld "$@" --initialize-insecure 2>/tmp/scratch.log || fail_scratch "$(tail -n 3 /tmp/scratch.log)"
-            { echo 'ALTER INSTANCE DISABLE INNODB REDO_LOG;'; setup_sql; } >/tmp/scratch.sql
-            mysqld "$@" --init-file=/tmp/scratch.sql --socket=/tmp/scratch.sock --pid-file=/tmp/scratch.pid --skip-networking --mysqlx=OFF \
-              --secure-file-priv=NULL --disable-log-bin --event-scheduler=OFF --max-allowed-packet=1G >/tmp/scratch.log 2>&1 &
-            server=$!
-            address=--socket=/tmp/scratch.sock
-            until query 'DO 1' 2>/dev/null; do
-              kill -0 "$server" || fail_scratch "$(tail -n 3 /tmp/scratch.log)"
-              sleep 0.5
-            done
-          }
-          fail_scratch() { # the reason, unless it is a full disk
-            if grep -aqE 'No space left|error number 28|errno: 28|is full' /tmp/scratch.log; then fail "No space left on device"; fi
-            fail "$1"
-          }
-
           # Copies SQL, and changes what ties it to another server. With a file for programs it is part of a load, and prints notes.
           rewrite() { # database, [file for programs]
             LC_ALL=C awk -v target="$1" -v final="$DATABASE_NAME" -v programs="${2:-}" -v work="$work" -v keeps_definers="${for_installation:-}" \
@@ -1954,6 +1898,8 @@ spec:
           tokenizer() {
             cat <<'AWK'
           BEGIN { FS = "\n"; delimiter = ";"; escapes = 1 }
+          # A load beside the agent's database must not reach it by its name.
+          BEGIN { if (target != final) source[final] }
           NR == 1 { sub(/^\357\273\277/, ""); crlf = /\r$/ }
           {
             lost_cr = crlf && sub(/\r$/, "")
@@ -2217,7 +2163,7 @@ spec:
           function find_databases(program,  i, is_table, level, lists_tables, is_call, after_list) {
             for (i = 1; i <= count; i++) if (word[i] != "'" && name(i) in source && word[i + 1] != ".") is_table[name(i)]
             for (i = 1; i <= count; i++) {
-              if (program && target == final) note_names(program, i)
+              if (program) note_names(program, i)
               after_list = lists_tables[level + 0] && word[i - 1] ~ /^(FROM|(STRAIGHT_)?JOIN|UPDATE|[,(])$/
               if (word[i] == "(") { lists_tables[++level] = after_list; is_call[level] = word[i - 1] ~ /^(EXTRACT|TRIM|SUBSTR(ING)?|MID)$/ }
               else if (word[i] == ")") level--
@@ -2313,13 +2259,16 @@ spec:
           # Loads the backup beside the data, which stays as it is until that has succeeded. MySQL can move tables to another database, but not
           # views, triggers, routines and events, and has no transactions for any of this. So the last step is short, but not atomic.
           restore_copy() {
-            gzip -t "$copy" || fail "the backup is damaged"
+            kind=backup
+            if [ "$copy" = "$folder/staged/$COPY/$COPY" ]; then kind=dump; else gzip -t "$copy" || fail "the backup is damaged"; fi
             drop="DROP DATABASE IF EXISTS $loaded; DROP DATABASE IF EXISTS $moved"
             trap 'client --execute "$drop" || true' EXIT
             client --execute "$drop; CREATE DATABASE $loaded; CREATE DATABASE $moved"
             load_dump "$copy" "$loaded" ||
-              fail "MySQL cannot load this backup beside the present data. If it lacks room or memory, raise databases.mysql.size or .memory with 'mandala agent set'"
+              fail "MySQL cannot load this $kind beside the present data. If it lacks room or memory, raise databases.mysql.size or .memory with 'mandala agent set'"
+            [ "$kind" = backup ] || (DATABASE_NAME=$loaded; check_import)
             note_warnings
+            gzip -dc "$copy" | head -n 1 | grep -q '^ALTER DATABASE COLLATE ' || read_back_programs
             move_tables "$loaded" >"$work/move"
             loader "$moved" <"$work/move"
             move_tables "$moved" >"$work/move"
@@ -2354,6 +2303,42 @@ spec:
           SELECT CONCAT('RENAME TABLE ', GROUP_CONCAT('$1.', $(quoted table_name), ' TO ', $(quoted table_name)), ';')
             $of_tables AND table_type = 'BASE TABLE' HAVING COUNT(*);
           SQL
+          }
+
+          check_import() {
+            # The server would keep such a text only up to its first wrong byte.
+            if grep -a -m 1 'Incorrect string value' "$work/warnings" >&2; then
+              fail "the dump has text that is not in the character set that it names. An editor may have saved it in another encoding"
+            fi
+            [ "$(query "SELECT COUNT(*) $of_tables")" != 0 ] || fail "the dump has no tables"
+            note_zero_dates
+          }
+
+          # Only the dumps of dump_database are sure to create their views, triggers, routines and events again on the finished tables.
+          # Others may need a table that they drop later, as phpMyAdmin's do for each view.
+          read_back_programs() {
+            (DATABASE_NAME=$loaded; dump_database "$(likely_collation)" --no-data) >"$work/schema"
+            rewrite "$loaded" "$work/programs" <"$work/schema" >/dev/null 2>&1 || fail "MySQL cannot read back what this dump has made"
+          }
+
+          note_zero_dates() {
+            client --raw "$DATABASE_NAME" >"$work/dates" <<SQL
+          SELECT CONCAT('SELECT ', QUOTE(CONCAT(table_name, '.', column_name)), ' FROM DUAL WHERE ', column_default LIKE '0000-00-00%' IS TRUE,
+            ' OR EXISTS (SELECT 1 FROM ', $(quoted table_name), ' WHERE CAST(', $(quoted column_name), ' AS CHAR) LIKE ''%-00%'');')
+          FROM information_schema.columns
+          WHERE table_schema = DATABASE() AND data_type IN ('date', 'datetime', 'timestamp')
+            AND table_name IN (SELECT table_name $of_tables AND table_type = 'BASE TABLE')
+          ORDER BY table_name, column_name;
+          SQL
+            columns=$(client "$DATABASE_NAME" <"$work/dates" | paste -s -d ' ' -)
+            [ -z "$columns" ] || note "zero dates are kept, but a program that writes or compares them must set an sql_mode without NO_ZERO_DATE and NO_ZERO_IN_DATE: $columns"
+          }
+
+          # Most dumps do not name the collation of their database. The parameters of routines get it, and cannot be compared with columns that
+          # have another collation of utf8mb4.
+          likely_collation() {
+            likely=$(query "SELECT table_collation $of_tables AND engine IS NOT NULL GROUP BY 1 ORDER BY COUNT(*) DESC, 1 LIMIT 1")
+            if [ ! -e "$work/has-collation" ] && [ "${likely%%_*}" = utf8mb4 ]; then echo "$likely"; else query 'SELECT @@collation_database'; fi
           }
           # The volume of backups. Each file is named by its time:
           #   NAME              a backup; the newest $COPIES_KEPT stay

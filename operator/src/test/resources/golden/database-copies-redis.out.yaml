@@ -60,8 +60,8 @@ spec:
           #   ENGINE-restore.sh  restore_copy  loads the gzip file $copy into that server. It calls changes_begin before any step whose failure
           #                                    would leave the data neither old nor new. A failure before that is final, and nothing is undone.
           #   ENGINE-tools.sh    open_shell    runs the engine's client; it has no $work.
-          #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine whose
-          #                                    restore is atomic only checks and renames the file. The process $server is killed at the end.
+          #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine that
+          #                                    restores beside its data only checks and renames the file. The process $server is killed at the end.
           # Lines "note: ..." on the standard error of restore_copy and convert_dump tell the tenant what remains to do.
           set -eu
           umask 077
@@ -532,8 +532,8 @@ spec:
           #   ENGINE-restore.sh  restore_copy  loads the gzip file $copy into that server. It calls changes_begin before any step whose failure
           #                                    would leave the data neither old nor new. A failure before that is final, and nothing is undone.
           #   ENGINE-tools.sh    open_shell    runs the engine's client; it has no $work.
-          #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine whose
-          #                                    restore is atomic only checks and renames the file. The process $server is killed at the end.
+          #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine that
+          #                                    restores beside its data only checks and renames the file. The process $server is killed at the end.
           # Lines "note: ..." on the standard error of restore_copy and convert_dump tell the tenant what remains to do.
           set -eu
           umask 077

@@ -105,8 +105,8 @@ spec:
           #   ENGINE-restore.sh  restore_copy  loads the gzip file $copy into that server. It calls changes_begin before any step whose failure
           #                                    would leave the data neither old nor new. A failure before that is final, and nothing is undone.
           #   ENGINE-tools.sh    open_shell    runs the engine's client; it has no $work.
-          #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine whose
-          #                                    restore is atomic only checks and renames the file. The process $server is killed at the end.
+          #                      convert_dump  turns a tenant's $work/dump.gz into $work/backup, which restore_copy then loads. An engine that
+          #                                    restores beside its data only checks and renames the file. The process $server is killed at the end.
           # Lines "note: ..." on the standard error of restore_copy and convert_dump tell the tenant what remains to do.
           set -eu
           umask 077
@@ -166,19 +166,19 @@ spec:
             dump_database "$(query 'SELECT @@collation_database')"
           }
 
-          dump_database() { # its collation
+          dump_database() { # its collation, options of mysqldump...
             [ -n "$1" ] || fail "MySQL does not answer"
             echo "ALTER DATABASE COLLATE $1;"
             # Only InnoDB has snapshots. With other tables, writers wait for the dump.
             method=$(query "SELECT IF(COUNT(*), '--lock-tables', '--single-transaction') $of_tables AND engine <> 'InnoDB'")
             # A view of something that was dropped would end the dump, and no server could create it.
             query "SELECT table_name $of_tables AND table_type = 'VIEW' AND table_comment <> 'VIEW'" >"$work/views"
-            set --
+            shift
             while IFS= read -r view; do
               set -- "$@" "--ignore-table=$DATABASE_NAME.$view"
               printf '%s\n' "-- Left out: the view $view, which refers to something that does not exist" | tee -a "$work/left-out"
             done <"$work/views"
-            [ $# = 0 ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
+            [ ! -s "$work/views" ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
             # From 9.7 on, it complains that this user may not read the server's masking policies. Older ones would complain of the option.
             if mysqldump --no-defaults --help | grep -q -e --masking-policies; then set -- "$@" --skip-masking-policies; fi
             # Not --hex-blob: loading a large row would need twice the memory.
@@ -219,26 +219,6 @@ spec:
           SQL
           }
 
-          # Starts an empty server without a network as the process $server, and points the client at it. It does not survive a crash.
-          start_scratch() { # folder of its data, folder of its temporary files
-            set -- --no-defaults --datadir="$1" --tmpdir="$2" --performance-schema=OFF --innodb-buffer-pool-size=64M --innodb-redo-log-capacity=8M \
-              --innodb-doublewrite=OFF
-            mysqld "$@" --initialize-insecure 2>/tmp/scratch.log || fail_scratch "$(tail -n 3 /tmp/scratch.log)"
-            { echo 'ALTER INSTANCE DISABLE INNODB REDO_LOG;'; setup_sql; } >/tmp/scratch.sql
-            mysqld "$@" --init-file=/tmp/scratch.sql --socket=/tmp/scratch.sock --pid-file=/tmp/scratch.pid --skip-networking --mysqlx=OFF \
-              --secure-file-priv=NULL --disable-log-bin --event-scheduler=OFF --max-allowed-packet=1G >/tmp/scratch.log 2>&1 &
-            server=$!
-            address=--socket=/tmp/scratch.sock
-            until query 'DO 1' 2>/dev/null; do
-              kill -0 "$server" || fail_scratch "$(tail -n 3 /tmp/scratch.log)"
-              sleep 0.5
-            done
-          }
-          fail_scratch() { # the reason, unless it is a full disk
-            if grep -aqE 'No space left|error number 28|errno: 28|is full' /tmp/scratch.log; then fail "No space left on device"; fi
-            fail "$1"
-          }
-
           # Copies SQL, and changes what ties it to another server. With a file for programs it is part of a load, and prints notes.
           rewrite() { # database, [file for programs]
             LC_ALL=C awk -v target="$1" -v final="$DATABASE_NAME" -v programs="${2:-}" -v work="$work" -v keeps_definers="${for_installation:-}" \
@@ -250,6 +230,8 @@ spec:
           tokenizer() {
             cat <<'AWK'
           BEGIN { FS = "\n"; delimiter = ";"; escapes = 1 }
+          # A load beside the agent's database must not reach it by its name.
+          BEGIN { if (target != final) source[final] }
           NR == 1 { sub(/^\357\273\277/, ""); crlf = /\r$/ }
           {
             lost_cr = crlf && sub(/\r$/, "")
@@ -513,7 +495,7 @@ spec:
           function find_databases(program,  i, is_table, level, lists_tables, is_call, after_list) {
             for (i = 1; i <= count; i++) if (word[i] != "'" && name(i) in source && word[i + 1] != ".") is_table[name(i)]
             for (i = 1; i <= count; i++) {
-              if (program && target == final) note_names(program, i)
+              if (program) note_names(program, i)
               after_list = lists_tables[level + 0] && word[i - 1] ~ /^(FROM|(STRAIGHT_)?JOIN|UPDATE|[,(])$/
               if (word[i] == "(") { lists_tables[++level] = after_list; is_call[level] = word[i - 1] ~ /^(EXTRACT|TRIM|SUBSTR(ING)?|MID)$/ }
               else if (word[i] == ")") level--

@@ -24,7 +24,8 @@ class MySqlFullVolumeIT {
       mysql.run("CREATE TABLE kept AS SELECT 'kept' AS word");
       var dump = mysql.gzip(LARGE_DUMP);
 
-      assertThat(database.stage(dump).errors()).contains("the volume of backups is too small");
+      assertThat(database.importDump(dump).terminationMessage())
+          .contains("databases.mysql.size", "Nothing was changed");
       assertThat(database.restore(mysql.addBackup(dump)).terminationMessage())
           .contains("databases.mysql.size", "Nothing was changed");
 

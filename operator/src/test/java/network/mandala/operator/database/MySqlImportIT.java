@@ -94,6 +94,20 @@ class MySqlImportIT {
     assertThat(mysql.run("SELECT body, number_of(body) FROM shown")).isEqualTo("tea\t1\ncafé\t2");
   }
 
+  @Test
+  void aViewLoadsThatWasCreatedOnATableStandingInForAnother() throws IOException {
+    load(
+        """
+        CREATE TABLE numbers AS SELECT 7 AS n;
+        CREATE TABLE second (n int);
+        CREATE VIEW first AS SELECT n FROM second;
+        DROP TABLE second;
+        CREATE VIEW second AS SELECT n FROM numbers;
+        """);
+
+    assertThat(mysql.run("SELECT n FROM first")).isEqualTo("7");
+  }
+
   static Stream<Arguments> badDumps() throws IOException {
     var php = LocalMySql.resource("phpmyadmin.sql");
     var older = LocalMySql.resource("mysql-5.7.sql");
@@ -106,6 +120,10 @@ class MySqlImportIT {
         bad("cut before its keys", php.substring(0, php.indexOf("ALTER TABLE")), "cut off"),
         bad("a wrong statement", older.replace("ENGINE=MyISAM", "nonsense"), "at line 54"),
         bad("two databases", "USE a; CREATE TABLE t (n int); CREATE TABLE b.t (n int);", "a, b"),
+        bad(
+            "a statement on the agent's data",
+            "CREATE TABLE t (n int); DROP TABLE agent.kept;",
+            "Unknown table"),
         bad("a sequence", "CREATE SEQUENCE `ids`;", "replace ids with an AUTO_INCREMENT"),
         bad("empty", "", "no tables"),
         bad("PostgreSQL", "--\n-- PostgreSQL database dump\n", "dump of PostgreSQL"),

@@ -49,10 +49,11 @@ class MySqlRewriteTest {
       delimiter = '|',
       textBlock =
           """
-    SELECT shop.t.n, shop.f() FROM shop.t                 | SELECT `agent`.t.n, `agent`.f() FROM `agent`.t
-    SELECT shop.n FROM shop.shop, shop.t WHERE (shop.n)   | SELECT shop.n FROM `agent`.shop, `agent`.t WHERE (shop.n)
-    SELECT TRIM(1 FROM shop.n) FROM (shop.t shop)         | SELECT TRIM(1 FROM shop.n) FROM (`agent`.t shop)
-    SELECT 1 FROM shop JOIN shop.t ON (shop.n) /* shop.t */ | SELECT 1 FROM shop JOIN `agent`.t ON (shop.n) /* shop.t */
+    SELECT shop.t.n, shop.f() FROM shop.t                 | SELECT agent.t.n, agent.f() FROM agent.t
+    SELECT shop.n FROM shop.shop, shop.t WHERE (shop.n)   | SELECT shop.n FROM agent.shop, agent.t WHERE (shop.n)
+    SELECT TRIM(1 FROM shop.n) FROM (shop.t shop)         | SELECT TRIM(1 FROM shop.n) FROM (agent.t shop)
+    SELECT 1 FROM shop JOIN shop.t ON (shop.n) /* shop.t */ | SELECT 1 FROM shop JOIN agent.t ON (shop.n) /* shop.t */
+    SELECT `shop`.t.n FROM `shop`.t                       | SELECT `agent`.t.n FROM `agent`.t
     SELECT t.shop, 'shop.t' FROM t                        | SELECT t.shop, 'shop.t' FROM t
     """)
   void onlyTheDatabaseIsRenamed(String given, String expected) throws IOException {

@@ -15,7 +15,7 @@ import network.mandala.terminal.Failure;
 /** One database, while its application is exported or imported. */
 public record ArchivedDatabase(
     ProjectApi project, String agent, Engine engine, Console console, TimeoutOption timeout) {
-  /** What mysql-tools.sh says. */
+  /** What mysql-tools.sh and mysql-restore.sh say. */
   private static final String EMPTY = "the dump has no tables";
 
   /** Waits until its server answers. */

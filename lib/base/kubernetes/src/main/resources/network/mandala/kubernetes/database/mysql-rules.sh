@@ -144,7 +144,7 @@ function choose(database) {
 function find_databases(program,  i, is_table, level, lists_tables, is_call, after_list) {
   for (i = 1; i <= count; i++) if (word[i] != "'" && name(i) in source && word[i + 1] != ".") is_table[name(i)]
   for (i = 1; i <= count; i++) {
-    if (program && target == final) note_names(program, i)
+    if (program) note_names(program, i)
     after_list = lists_tables[level + 0] && word[i - 1] ~ /^(FROM|(STRAIGHT_)?JOIN|UPDATE|[,(])$/
     if (word[i] == "(") { lists_tables[++level] = after_list; is_call[level] = word[i - 1] ~ /^(EXTRACT|TRIM|SUBSTR(ING)?|MID)$/ }
     else if (word[i] == ")") level--

@@ -3,6 +3,8 @@
 tokenizer() {
   cat <<'AWK'
 BEGIN { FS = "\n"; delimiter = ";"; escapes = 1 }
+# A load beside the agent's database must not reach it by its name.
+BEGIN { if (target != final) source[final] }
 NR == 1 { sub(/^\357\273\277/, ""); crlf = /\r$/ }
 {
   lost_cr = crlf && sub(/\r$/, "")
@@ -86,7 +88,7 @@ function put_statement(end) {
   count = 0; space = before = ""; split("", text); split("", word); split("", is_database)
 }
 function joined(database,  i, sql) {
-  for (i = 1; i <= count; i++) sql = sql gap[i] (i in is_database && name(i) != database ? "`" database "`" : text[i])
+  for (i = 1; i <= count; i++) sql = sql gap[i] (!(i in is_database) ? text[i] : word[i] ~ /^["`]$/ ? word[i] database word[i] : database)
   return sql space
 }
 

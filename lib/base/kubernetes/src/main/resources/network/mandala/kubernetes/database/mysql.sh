@@ -28,19 +28,19 @@ SQL
   dump_database "$(query 'SELECT @@collation_database')"
 }
 
-dump_database() { # its collation
+dump_database() { # its collation, options of mysqldump...
   [ -n "$1" ] || fail "MySQL does not answer"
   echo "ALTER DATABASE COLLATE $1;"
   # Only InnoDB has snapshots. With other tables, writers wait for the dump.
   method=$(query "SELECT IF(COUNT(*), '--lock-tables', '--single-transaction') $of_tables AND engine <> 'InnoDB'")
   # A view of something that was dropped would end the dump, and no server could create it.
   query "SELECT table_name $of_tables AND table_type = 'VIEW' AND table_comment <> 'VIEW'" >"$work/views"
-  set --
+  shift
   while IFS= read -r view; do
     set -- "$@" "--ignore-table=$DATABASE_NAME.$view"
     printf '%s\n' "-- Left out: the view $view, which refers to something that does not exist" | tee -a "$work/left-out"
   done <"$work/views"
-  [ $# = 0 ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
+  [ ! -s "$work/views" ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
   # From 9.7 on, it complains that this user may not read the server's masking policies. Older ones would complain of the option.
   if mysqldump --no-defaults --help | grep -q -e --masking-policies; then set -- "$@" --skip-masking-policies; fi
   # Not --hex-blob: loading a large row would need twice the memory.
@@ -79,26 +79,6 @@ DELIMITER ;
 CALL mysql.install_hashes();
 DROP PROCEDURE mysql.install_hashes;
 SQL
-}
-
-# Starts an empty server without a network as the process $server, and points the client at it. It does not survive a crash.
-start_scratch() { # folder of its data, folder of its temporary files
-  set -- --no-defaults --datadir="$1" --tmpdir="$2" --performance-schema=OFF --innodb-buffer-pool-size=64M --innodb-redo-log-capacity=8M \
-    --innodb-doublewrite=OFF
-  mysqld "$@" --initialize-insecure 2>/tmp/scratch.log || fail_scratch "$(tail -n 3 /tmp/scratch.log)"
-  { echo 'ALTER INSTANCE DISABLE INNODB REDO_LOG;'; setup_sql; } >/tmp/scratch.sql
-  mysqld "$@" --init-file=/tmp/scratch.sql --socket=/tmp/scratch.sock --pid-file=/tmp/scratch.pid --skip-networking --mysqlx=OFF \
-    --secure-file-priv=NULL --disable-log-bin --event-scheduler=OFF --max-allowed-packet=1G >/tmp/scratch.log 2>&1 &
-  server=$!
-  address=--socket=/tmp/scratch.sock
-  until query 'DO 1' 2>/dev/null; do
-    kill -0 "$server" || fail_scratch "$(tail -n 3 /tmp/scratch.log)"
-    sleep 0.5
-  done
-}
-fail_scratch() { # the reason, unless it is a full disk
-  if grep -aqE 'No space left|error number 28|errno: 28|is full' /tmp/scratch.log; then fail "No space left on device"; fi
-  fail "$1"
 }
 
 # Copies SQL, and changes what ties it to another server. With a file for programs it is part of a load, and prints notes.
