@@ -157,6 +157,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/activity: "true"
+    mandala.network/ready-by-port: "true"
   name: "hello"
   namespace: "mandala-project-demo"
 spec:

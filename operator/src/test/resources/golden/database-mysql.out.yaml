@@ -315,7 +315,7 @@ spec:
             count = 0; space = before = ""; split("", text); split("", word); split("", is_database)
           }
           function joined(database,  i, sql) {
-            for (i = 1; i <= count; i++) sql = sql gap[i] (i in is_database && name(i) != database ? "`" database "`" : text[i])
+            for (i = 1; i <= count; i++) sql = sql gap[i] (!(i in is_database) ? text[i] : word[i] ~ /^["`]$/ ? word[i] database word[i] : database)
             return sql space
           }
 

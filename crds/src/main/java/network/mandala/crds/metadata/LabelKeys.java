@@ -139,6 +139,13 @@ public final class LabelKeys {
   @Key(on = "Service", writers = "operator", readers = "activator", format = "number")
   public static final String POD_PORT = "mandala.network/pod-port";
 
+  /**
+   * The agent has no health check, so a new pod that takes a connection is as good as ready. The
+   * Service's EndpointSlices inherit the label.
+   */
+  @Key(on = "Service", writers = "operator", readers = "activator", format = "true")
+  public static final String READY_BY_PORT = "mandala.network/ready-by-port";
+
   /** It proves to the bridge that the holder of a kubeconfig may write in the project. */
   @Key(on = "ConfigMap", writers = "client", readers = "client admin", format = "true")
   public static final String SIGN_IN = "mandala.network/sign-in";

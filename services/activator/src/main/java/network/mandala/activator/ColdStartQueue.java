@@ -21,7 +21,7 @@ import network.mandala.proxy.HttpHead;
  */
 final class ColdStartQueue {
 
-  private static final Duration BETWEEN_TRIES = Duration.ofMillis(150);
+  private static final Duration BETWEEN_TRIES = Duration.ofMillis(100);
   private static final int PODS_PER_TRY = 3;
   private static final Future<Endpoint> NOT_READY = Future.failedFuture("no pod is ready");
 
@@ -83,17 +83,33 @@ final class ColdStartQueue {
     return request.connect(upstream.readyPods(request.agent()));
   }
 
+  /**
+   * The kubelet reports a pod as ready about two seconds after its port has opened. Only an address
+   * that has appeared during the wait is tried before that: an older one may be another pod's by
+   * now, as after a node's restart.
+   */
+  private Future<Endpoint> tryReadyOrNewPods(Request request, List<Endpoint> older) {
+    var pods = upstream.readyPods(request.agent());
+    return request.connect(
+        pods.isEmpty()
+            ? upstream.startingPods(request.agent()).stream()
+                .filter(pod -> !older.contains(pod))
+                .toList()
+            : pods);
+  }
+
   private Future<Endpoint> hold(Request request) {
     if (request.agent().failing()) {
       return Future.failedFuture(new NoPod("the agent is down; try again later"));
     }
+    var older = upstream.startingPods(request.agent());
     var found = Promise.<Endpoint>promise();
     total.incrementAndGet();
     if (waiting.merge(request.agent(), 1, Integer::sum) > most) {
       found.fail(new NoPod("too many requests are waiting for the agent to start; try again"));
     } else {
       long start = System.nanoTime();
-      awaitAsleepOrAwake(request, start).onComplete(_ -> poll(request, start, found));
+      awaitAsleepOrAwake(request, start).onComplete(_ -> poll(request, older, start, found));
     }
     return found
         .future()
@@ -118,16 +134,17 @@ final class ColdStartQueue {
   }
 
   /** Completes a promise, because an hour's chain of futures would overflow the stack. */
-  private void poll(Request request, long startNanos, Promise<Endpoint> found) {
+  private void poll(
+      Request request, List<Endpoint> older, long startNanos, Promise<Endpoint> found) {
     pause()
-        .compose(_ -> tryPods(request))
+        .compose(_ -> tryReadyOrNewPods(request, older))
         .onSuccess(found::complete)
         .onFailure(
             failure -> {
               if (!request.forwarding().mayRepeat()) {
                 found.fail(failure);
               } else if (System.nanoTime() - startNanos < longest.toNanos()) {
-                poll(request, startNanos, found);
+                poll(request, older, startNanos, found);
               } else {
                 found.fail(
                     new NoPod(

@@ -192,10 +192,19 @@ public final class SleepingAgentCache implements AutoCloseable, Activity.Reports
    */
   @Override
   public List<Endpoint> readyPods(ScaledToZeroAgent agent) {
-    var known = slices.getIndexer().byIndex(BY_SERVICE, agent.namespace() + "/" + agent.name());
+    var known = slicesOf(agent);
     return known.isEmpty() && (agent.access() == null || leaseOf(agent) == null)
         ? List.of(new Endpoint(agent.service(), AgentActivity.SERVICE_PORT))
         : Endpoints.ready(known);
+  }
+
+  @Override
+  public List<Endpoint> startingPods(ScaledToZeroAgent agent) {
+    return Endpoints.starting(slicesOf(agent));
+  }
+
+  private List<EndpointSlice> slicesOf(ScaledToZeroAgent agent) {
+    return slices.getIndexer().byIndex(BY_SERVICE, agent.namespace() + "/" + agent.name());
   }
 
   @Override

@@ -9,6 +9,9 @@ public interface Upstream {
   /** Pods that are ready and not terminating. */
   List<Endpoint> readyPods(ScaledToZeroAgent agent);
 
+  /** Pods that are not ready yet, of an agent for which taking a connection is enough. */
+  List<Endpoint> startingPods(ScaledToZeroAgent agent);
+
   /** Whether the operator may have just deleted the pods. */
   boolean mayBeFallingAsleep(ScaledToZeroAgent agent);
 }

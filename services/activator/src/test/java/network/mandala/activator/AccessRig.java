@@ -173,6 +173,11 @@ final class AccessRig implements AutoCloseable, Upstream, PaymentStore {
   }
 
   @Override
+  public List<Endpoint> startingPods(ScaledToZeroAgent agent) {
+    return List.of();
+  }
+
+  @Override
   public boolean mayBeFallingAsleep(ScaledToZeroAgent agent) {
     return false;
   }

@@ -54,6 +54,7 @@ class ProxyTest {
       new Activity((agent, time) -> asked.add(agent.name()), Clock.systemUTC());
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private volatile ServerSocket pod;
+  private volatile boolean isReady = true;
   private volatile BooleanSupplier fallingAsleep = () -> false;
   private ColdStartQueue waiting;
   private ProxyServer listener;
@@ -117,6 +118,27 @@ class ProxyTest {
 
     assertThat(answer.get()).endsWith("woke");
     assertThat(waiting.total()).isZero();
+  }
+
+  @Test
+  void aPodThatAppearsDuringTheWaitAnswersBeforeItIsReady() throws Exception {
+    isReady = false;
+    var answer = CompletableFuture.supplyAsync(() -> ask(REQUEST), BACKGROUND);
+    await().until(() -> waiting.total() == 1);
+
+    start("HTTP/1.1 200 OK\r\n\r\nwoke");
+
+    assertThat(answer.get()).endsWith("woke");
+  }
+
+  @Test
+  void anOlderPodThatIsNotReadyGetsNoRequest() throws IOException {
+    listener.close();
+    open(Duration.ofMillis(300), 2, 100);
+    isReady = false;
+    start("HTTP/1.1 200 OK\r\n\r\n");
+
+    assertThat(ask(REQUEST)).startsWith("HTTP/1.1 503");
   }
 
   @Test
@@ -354,6 +376,15 @@ class ProxyTest {
   private final class OnePod implements Upstream {
     @Override
     public List<Endpoint> readyPods(ScaledToZeroAgent agent) {
+      return isReady ? pods() : List.of();
+    }
+
+    @Override
+    public List<Endpoint> startingPods(ScaledToZeroAgent agent) {
+      return isReady ? List.of() : pods();
+    }
+
+    private List<Endpoint> pods() {
       var known = pod;
       return known == null
           ? List.of()

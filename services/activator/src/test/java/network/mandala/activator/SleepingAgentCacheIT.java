@@ -57,6 +57,11 @@ class SleepingAgentCacheIT {
 
       client.resource(SLICE.formatted(false)).update();
       await().atMost(SOON).until(() -> directory.readyPods(agent).isEmpty());
+      assertThat(directory.startingPods(agent)).isEmpty();
+
+      var byPort = "labels:\n    mandala.network/ready-by-port: 'true'";
+      client.resource(SLICE.formatted(false).replace("labels:", byPort)).update();
+      await().atMost(SOON).until(() -> directory.startingPods(agent).size() == 1);
 
       client.resource(LEASE).delete();
       await()

@@ -31,6 +31,20 @@ public final class Endpoints {
     return matching(slices, it -> it == null || !Boolean.FALSE.equals(it.getReady()));
   }
 
+  /**
+   * Pods that are neither ready nor terminating, of slices with {@link LabelKeys#READY_BY_PORT}.
+   */
+  public static List<Endpoint> starting(Collection<EndpointSlice> slices) {
+    return matching(
+        slices.stream()
+            .filter(slice -> slice.getMetadata().getLabels().containsKey(LabelKeys.READY_BY_PORT))
+            .toList(),
+        it ->
+            it != null
+                && Boolean.FALSE.equals(it.getReady())
+                && !Boolean.TRUE.equals(it.getTerminating()));
+  }
+
   /** Serving pods, including terminating ones. */
   public static List<Endpoint> serving(Collection<EndpointSlice> slices) {
     return matching(slices, it -> it != null && Boolean.TRUE.equals(it.getServing()));

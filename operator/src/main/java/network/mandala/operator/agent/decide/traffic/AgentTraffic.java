@@ -1,6 +1,7 @@
 package network.mandala.operator.agent.decide.traffic;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,6 +10,8 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.decide.observed.LiveDeployment;
 import network.mandala.operator.agent.decide.observed.ObservedTraffic;
@@ -65,11 +68,19 @@ public final class AgentTraffic {
               observed.access().activatorPods()));
     }
     if (!observed.isFork() && AgentAccess.usesProxy(observed)) {
-      objects.add(AgentService.throughActivator(observed.names(), ports));
+      objects.add(withReadiness(AgentService.throughActivator(observed.names(), ports), run));
     } else {
-      objects.addFirst(AgentRoutes.service(observed, run.target()));
+      objects.addFirst(withReadiness(AgentRoutes.service(observed, run.target()), run));
     }
     return objects;
+  }
+
+  private static Service withReadiness(Service service, AgentPlan.Run run) {
+    var labels = service.getMetadata().getLabels();
+    if (labels.containsKey(LabelKeys.ACTIVITY) && run.target().content().healthCheck() == null) {
+      labels.put(LabelKeys.READY_BY_PORT, AgentActivity.YES);
+    }
+    return service;
   }
 
   /** What puts live routes behind the proxy, whatever the plan; empty if they must be deleted. */

@@ -132,6 +132,24 @@ class AgentTrafficTest {
             "hello, route>hello");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          scaling: {sleep: {}}                          | true
+          access: members                               | true
+          scaling: {sleep: {}}, healthCheck: {path: /a} | false
+          """)
+  void theActivatorMayUseAPodBeforeItIsReadyOnlyWithoutAHealthCheck(String spec, boolean may) {
+    var objects = traffic(agent(spec).behindTheActivator(), NOW);
+
+    assertThat(
+            objects.stream()
+                .anyMatch(it -> it.getMetadata().getLabels().containsKey(LabelKeys.READY_BY_PORT)))
+        .isEqualTo(may);
+  }
+
   @Test
   void accessIsNoPartOfARelease() {
     assertThat(agent("price: {satoshis: 1}, openPaths: [/a]").target("a").id())
