@@ -17,10 +17,10 @@ const lines = (count: number, from: number) =>
     line: `GET /items/${from + index} 200 ${'.'.repeat(60)}`,
   }));
 
-async function open(page: Page, path: string) {
+async function open(page: Page, path: string, agents = 1000) {
   let newest = 100_000;
   const results: Record<string, (members: { filter?: { cursor?: object } }) => unknown> = {
-    'agent.list': () => Array.from({ length: 1000 }, (_, index) => agent(index)),
+    'agent.list': () => Array.from({ length: agents }, (_, index) => agent(index)),
     'agent.get': () => agent(0),
     'project.get': () => ({}),
     'spore.list': () => [],
@@ -29,7 +29,7 @@ async function open(page: Page, path: string) {
   await page.route('**', (route) => {
     const { pathname } = new URL(route.request().url());
     if (pathname === '/v2/projects/p')
-      return route.fulfill({ json: { id: 'p', name: 'large', role: 'owner', state: 'READY', agents: 1000 } });
+      return route.fulfill({ json: { id: 'p', name: 'large', role: 'owner', state: 'READY', agents } });
     if (pathname.startsWith('/v2/'))
       return route.fulfill({ json: { result: results[pathname.split('/').pop() ?? '']?.(route.request().postDataJSON()) } });
     const file = process.env.CONSOLE_FILES + pathname;
@@ -82,5 +82,18 @@ for (const [title, path, selector] of [
     await expect(page.getByText(title)).toBeVisible({ timeout: 60_000 });
     console.log(`${title}, the console: ${await scroll(page, selector, false)}`);
     console.log(`${title}, every row drawn: ${await scroll(page, selector, true)}`);
+  });
+}
+
+for (const agents of [10, 100]) {
+  test(`the time until a page shows ${agents} agents`, async ({ page }) => {
+    await open(page, '/projects/p', agents);
+    const times: number[] = [];
+    for (let run = 0; run < 5; run++) {
+      await page.reload({ waitUntil: 'commit' });
+      const shown = await page.waitForFunction(() => document.body?.textContent?.includes('agent-0') && performance.now());
+      times.push(Math.round(Number(await shown.jsonValue())));
+    }
+    console.log(`a page of ${agents} agents opens: median ${times.sort((a, b) => a - b)[2]} ms`);
   });
 }
