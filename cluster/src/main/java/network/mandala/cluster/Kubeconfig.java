@@ -89,8 +89,7 @@ public final class Kubeconfig {
             .withClusters(cluster)
             .withUsers(user == null ? List.of() : List.of(user))
             .build();
-    return new KubeconfigContext(
-        name, cluster.getCluster().getServer(), KubeconfigYaml.write(alone));
+    return new KubeconfigContext(name, cluster.getCluster().getServer(), alone);
   }
 
   /**

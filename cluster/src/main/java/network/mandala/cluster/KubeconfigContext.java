@@ -15,9 +15,15 @@ import java.nio.file.attribute.PosixFilePermissions;
  * One context of a kubeconfig. Prints without its credentials.
  *
  * @param server the URL of the API server
- * @param content a kubeconfig with this context, its cluster and its user, and nothing else
+ * @param kubeconfig has this context, its cluster and its user, and nothing else
  */
-public record KubeconfigContext(String name, String server, String content) {
+public record KubeconfigContext(
+    String name, String server, io.fabric8.kubernetes.api.model.Config kubeconfig) {
+
+  /** The text of its kubeconfig, with the credentials. */
+  public String content() {
+    return KubeconfigYaml.write(kubeconfig);
+  }
 
   /**
    * Whether this is the local cluster and its network is gone, as after a reboot. Requests to its
@@ -40,7 +46,7 @@ public record KubeconfigContext(String name, String server, String content) {
   /** How a client reaches the cluster; a program that the user's entry names for that is run. */
   public Config config() {
     var config = Config.empty();
-    KubeConfigUtils.merge(config, null, KubeconfigYaml.read(content));
+    KubeConfigUtils.merge(config, null, kubeconfig);
     return config;
   }
 
@@ -58,7 +64,7 @@ public record KubeconfigContext(String name, String server, String content) {
           folder,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       var written = Files.createTempFile(folder, "new-", ".kubeconfig"); // as rw-------
-      Files.writeString(written, content);
+      Files.writeString(written, content());
       return Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);

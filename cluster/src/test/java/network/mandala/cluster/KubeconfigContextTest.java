@@ -22,7 +22,7 @@ class KubeconfigContextTest {
       throws IOException {
     Files.createFile(interfaces.resolve(link));
 
-    assertThat(new KubeconfigContext(name, server, "").isStoppedLocalCluster(interfaces))
+    assertThat(new KubeconfigContext(name, server, null).isStoppedLocalCluster(interfaces))
         .isEqualTo(stopped);
   }
 }
