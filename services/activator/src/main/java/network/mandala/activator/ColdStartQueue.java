@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import network.mandala.activator.access.CalledAgent.NoPod;
 import network.mandala.activator.endpoint.PodChoice;
 import network.mandala.activator.endpoint.Session;
@@ -22,6 +23,7 @@ import network.mandala.proxy.HttpHead;
 final class ColdStartQueue {
 
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(100);
+  private static final Duration START_WINDOW = Duration.ofSeconds(30);
   private static final int PODS_PER_TRY = 3;
   private static final Future<Endpoint> NOT_READY = Future.failedFuture("no pod is ready");
 
@@ -29,6 +31,7 @@ final class ColdStartQueue {
   private final Duration longest;
   private final int most;
   private final Map<ScaledToZeroAgent, Integer> waiting = new ConcurrentHashMap<>();
+  private final Map<ScaledToZeroAgent, List<Endpoint>> podsBeforeStart = new ConcurrentHashMap<>();
   private final AtomicInteger total = new AtomicInteger();
 
   ColdStartQueue(Upstream upstream, Duration longest, int most) {
@@ -85,8 +88,8 @@ final class ColdStartQueue {
 
   /**
    * The kubelet reports a pod as ready about two seconds after its port has opened. Only an address
-   * that has appeared during the wait is tried before that: an older one may be another pod's by
-   * now, as after a node's restart.
+   * that has just appeared is tried before that: an older one may be another pod's by now, as after
+   * a node's restart.
    */
   private Future<Endpoint> tryReadyOrNewPods(Request request, List<Endpoint> older) {
     var pods = upstream.readyPods(request.agent());
@@ -98,11 +101,25 @@ final class ColdStartQueue {
             : pods);
   }
 
+  /** The requests that follow the first one, such as a page's scripts, get the same answer. */
+  private List<Endpoint> olderPods(ScaledToZeroAgent agent) {
+    return podsBeforeStart.computeIfAbsent(
+        agent,
+        _ -> {
+          Vertx.currentContext()
+              .owner()
+              .setTimer(START_WINDOW.toMillis(), _ -> podsBeforeStart.remove(agent));
+          return Stream.concat(
+                  upstream.readyPods(agent).stream(), upstream.startingPods(agent).stream())
+              .toList();
+        });
+  }
+
   private Future<Endpoint> hold(Request request) {
     if (request.agent().failing()) {
       return Future.failedFuture(new NoPod("the agent is down; try again later"));
     }
-    var older = upstream.startingPods(request.agent());
+    var older = olderPods(request.agent());
     var found = Promise.<Endpoint>promise();
     total.incrementAndGet();
     if (waiting.merge(request.agent(), 1, Integer::sum) > most) {

@@ -129,6 +129,21 @@ class ProxyTest {
     start("HTTP/1.1 200 OK\r\n\r\nwoke");
 
     assertThat(answer.get()).endsWith("woke");
+    assertThat(ask(REQUEST)).as("a later request").endsWith("woke");
+  }
+
+  @Test
+  void theAddressOfALostPodGetsNoRequestOnceThatPodIsNotReady() throws Exception {
+    listener.close();
+    open(Duration.ofSeconds(2), 2, 100);
+    start("HTTP/1.1 200 OK\r\n\r\n");
+    fallingAsleep = () -> isReady;
+    var answer = CompletableFuture.supplyAsync(() -> ask(REQUEST), BACKGROUND);
+    await().pollInterval(Duration.ofMillis(5)).until(() -> waiting.total() == 1);
+
+    isReady = false;
+
+    assertThat(answer.get()).startsWith("HTTP/1.1 503");
   }
 
   @Test
