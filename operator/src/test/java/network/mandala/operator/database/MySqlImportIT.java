@@ -108,6 +108,20 @@ class MySqlImportIT {
     assertThat(mysql.run("SELECT n FROM first")).isEqualTo("7");
   }
 
+  @Test
+  void anEditedExportLoadsWithoutTheTriggerOfATableThatItDrops() throws IOException {
+    load(
+        """
+        ALTER DATABASE COLLATE utf8mb4_0900_ai_ci;
+        CREATE TABLE numbers AS SELECT 7 AS n;
+        CREATE TABLE old (n int);
+        CREATE TRIGGER doubled BEFORE INSERT ON old FOR EACH ROW SET NEW.n = 2 * NEW.n;
+        DROP TABLE old;
+        """);
+
+    assertThat(mysql.run("SHOW TABLES")).isEqualTo("numbers");
+  }
+
   static Stream<Arguments> badDumps() throws IOException {
     var php = LocalMySql.resource("phpmyadmin.sql");
     var older = LocalMySql.resource("mysql-5.7.sql");
@@ -124,6 +138,10 @@ class MySqlImportIT {
             "a statement on the agent's data",
             "CREATE TABLE t (n int); DROP TABLE agent.kept;",
             "Unknown table"),
+        bad(
+            "a prepared statement on the agent's data",
+            "CREATE TABLE t (n int); PREPARE s FROM 'DROP TABLE agent.kept'; EXECUTE s;",
+            "command denied"),
         bad("a sequence", "CREATE SEQUENCE `ids`;", "replace ids with an AUTO_INCREMENT"),
         bad("empty", "", "no tables"),
         bad("PostgreSQL", "--\n-- PostgreSQL database dump\n", "dump of PostgreSQL"),

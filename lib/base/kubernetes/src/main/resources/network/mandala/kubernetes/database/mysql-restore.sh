@@ -6,11 +6,7 @@ restore_copy() {
   drop="DROP DATABASE IF EXISTS $loaded; DROP DATABASE IF EXISTS $moved"
   trap 'client --execute "$drop" || true' EXIT
   client --execute "$drop; CREATE DATABASE $loaded; CREATE DATABASE $moved"
-  load_dump "$copy" "$loaded" ||
-    fail "MySQL cannot load this $kind beside the present data. If it lacks room or memory, raise databases.mysql.size or .memory with 'mandala agent set'"
-  [ "$kind" = backup ] || (DATABASE_NAME=$loaded; check_import)
-  note_warnings
-  gzip -dc "$copy" | head -n 1 | grep -q '^ALTER DATABASE COLLATE ' || read_back_programs
+  (DATABASE_USER=$load_user; load_beside)
   move_tables "$loaded" >"$work/move"
   loader "$moved" <"$work/move"
   move_tables "$moved" >"$work/move"
@@ -19,6 +15,14 @@ restore_copy() {
   if [ "$exists" = 0 ]; then changes_begin; else drop_database; fi
   client --execute "CREATE DATABASE \`$DATABASE_NAME\`"
   cat "$work/move" "$work/programs" | loader "$DATABASE_NAME"
+}
+
+load_beside() {
+  load_dump "$copy" "$loaded" ||
+    fail "MySQL cannot load this $kind beside the present data. If it lacks room or memory, raise databases.mysql.size or .memory with 'mandala agent set'"
+  [ "$kind" = backup ] || (DATABASE_NAME=$loaded; check_import)
+  note_warnings
+  [ "$copy" = "$folder/$COPY" ] || read_back_programs
 }
 
 # Another agent's open transaction would hold this up for a year. MySQL locks all tables before it drops the first, so the data is whole
@@ -56,8 +60,8 @@ check_import() {
   note_zero_dates
 }
 
-# Only the dumps of dump_database are sure to create their views, triggers, routines and events again on the finished tables.
-# Others may need a table that they drop later, as phpMyAdmin's do for each view.
+# Only a backup is sure to create its views, triggers, routines and events again on the finished tables.
+# Other dumps may need a table that they drop later, as phpMyAdmin's do for each view.
 read_back_programs() {
   (DATABASE_NAME=$loaded; dump_database "$(likely_collation)" --no-data) >"$work/schema"
   rewrite "$loaded" "$work/programs" <"$work/schema" >/dev/null 2>&1 || fail "MySQL cannot read back what this dump has made"

@@ -3,7 +3,7 @@
 tokenizer() {
   cat <<'AWK'
 BEGIN { FS = "\n"; delimiter = ";"; escapes = 1 }
-# A load beside the agent's database must not reach it by its name.
+# In a load beside the agent's database, that name means the loaded one.
 BEGIN { if (target != final) source[final] }
 NR == 1 { sub(/^\357\273\277/, ""); crlf = /\r$/ }
 {

@@ -1,7 +1,8 @@
-# What all MySQL scripts begin with: the one dump and the one load. Both run as the agent's user, who owns one database and nothing else.
+# What all MySQL scripts begin with: the one dump and the one load. Neither has more rights than the agent's user, who owns one database.
 
 # A restore loads into the first of these databases, and tries with the second whether its tables can be moved.
-loaded=mandalaloaded moved=mandalamoved
+# It loads as a user who has only the first, so that no statement of a dump reaches the present data.
+loaded=mandalaloaded moved=mandalamoved load_user=mandalaloader
 address=--host=$DATABASE_HOST
 
 client() {
@@ -72,6 +73,9 @@ ALTER USER '$DATABASE_USER'@'%' IDENTIFIED BY '$DATABASE_PASSWORD' ACCOUNT UNLOC
 GRANT ALL ON \`$DATABASE_NAME\`.* TO '$DATABASE_USER'@'%';
 GRANT ALL ON $loaded.* TO '$DATABASE_USER'@'%';
 GRANT ALL ON $moved.* TO '$DATABASE_USER'@'%';
+CREATE USER IF NOT EXISTS $load_user@'%';
+ALTER USER $load_user@'%' IDENTIFIED BY '$DATABASE_PASSWORD';
+GRANT ALL ON $loaded.* TO $load_user@'%';
 DROP PROCEDURE IF EXISTS mysql.install_hashes;
 DELIMITER \$\$
 CREATE PROCEDURE mysql.install_hashes() BEGIN DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END; INSTALL COMPONENT 'file://component_classic_hashing'; END\$\$
