@@ -183,9 +183,8 @@ class MySqlRoundTripIT {
     var backup = database.backup();
     var endless = mysql.gzip("CREATE TABLE half (n int); DO SLEEP(3600);\n");
     var restore = database.job(DatabaseTask.RESTORE, mysql.addBackup(endless));
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .until(() -> mysql.run("SHOW PROCESSLIST").contains("SLEEP(3600)"));
+    var loaded = "SELECT table_name FROM information_schema.tables WHERE table_name = 'half'";
+    await().atMost(Duration.ofMinutes(2)).until(() -> mysql.run(loaded).contains("half"));
 
     restore.kill();
 

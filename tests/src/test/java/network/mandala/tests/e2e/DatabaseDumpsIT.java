@@ -45,7 +45,7 @@ class DatabaseDumpsIT {
       tenant.run("database import till mysql", Files.writeString(file, DUMP)).ok();
       for (var bad :
           Map.of(
-                  "DROP TABLE IF EXISTS notes; nonsense;",
+                  "DROP TABLE IF EXISTS notes; CREATE nonsense;",
                   "line 1",
                   DUMP.substring(0, DUMP.indexOf("INSERT")),
                   "cut off",

@@ -6,7 +6,7 @@ restore_copy() {
   drop="DROP DATABASE IF EXISTS $loaded; DROP DATABASE IF EXISTS $moved"
   trap 'client --execute "$drop" || true' EXIT
   client --execute "$drop; CREATE DATABASE $loaded; CREATE DATABASE $moved"
-  (DATABASE_USER=$load_user; load_beside)
+  (DATABASE_USER=$load_user load_beside)
   move_tables "$loaded" >"$work/move"
   loader "$moved" <"$work/move"
   move_tables "$moved" >"$work/move"
@@ -20,7 +20,7 @@ restore_copy() {
 load_beside() {
   load_dump "$copy" "$loaded" ||
     fail "MySQL cannot load this $kind beside the present data. If it lacks room or memory, raise databases.mysql.size or .memory with 'mandala agent set'"
-  [ "$kind" = backup ] || (DATABASE_NAME=$loaded; check_import)
+  [ "$kind" = backup ] || (DATABASE_NAME=$loaded check_import)
   note_warnings
   [ "$copy" = "$folder/$COPY" ] || read_back_programs
 }
@@ -63,9 +63,10 @@ check_import() {
 # Only a backup is sure to create its views, triggers, routines and events again on the finished tables.
 # Other dumps may need a table that they drop later, as phpMyAdmin's do for each view.
 read_back_programs() {
-  (DATABASE_NAME=$loaded; dump_database "$(likely_collation)" --no-data) >"$work/schema"
+  (DATABASE_NAME=$loaded dump_schema) >"$work/schema"
   rewrite "$loaded" "$work/programs" <"$work/schema" >/dev/null 2>&1 || fail "MySQL cannot read back what this dump has made"
 }
+dump_schema() { dump_database "$(likely_collation)" --no-data; }
 
 note_zero_dates() {
   client --raw "$DATABASE_NAME" >"$work/dates" <<SQL
