@@ -104,10 +104,11 @@ spec:
                 [ -e "$whole" ] || fail "the dump is incomplete"
                 rm "$whole"
               }
-              # What all MySQL scripts begin with: the one dump and the one load. Both run as the agent's user, who owns one database and nothing else.
+              # What all MySQL scripts begin with: the one dump and the one load. Neither has more rights than the agent's user, who owns one database.
 
               # A restore loads into the first of these databases, and tries with the second whether its tables can be moved.
-              loaded=mandalaloaded moved=mandalamoved
+              # It loads as a user who has only the first, so that no statement of a dump reaches the present data.
+              loaded=mandalaloaded moved=mandalamoved load_user=mandalaloader
               address=--host=$DATABASE_HOST
 
               client() {
@@ -178,6 +179,9 @@ spec:
               GRANT ALL ON \`$DATABASE_NAME\`.* TO '$DATABASE_USER'@'%';
               GRANT ALL ON $loaded.* TO '$DATABASE_USER'@'%';
               GRANT ALL ON $moved.* TO '$DATABASE_USER'@'%';
+              CREATE USER IF NOT EXISTS $load_user@'%';
+              ALTER USER $load_user@'%' IDENTIFIED BY '$DATABASE_PASSWORD';
+              GRANT ALL ON $loaded.* TO $load_user@'%';
               DROP PROCEDURE IF EXISTS mysql.install_hashes;
               DELIMITER \$\$
               CREATE PROCEDURE mysql.install_hashes() BEGIN DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END; INSTALL COMPONENT 'file://component_classic_hashing'; END\$\$
@@ -198,7 +202,7 @@ spec:
               tokenizer() {
                 cat <<'AWK'
               BEGIN { FS = "\n"; delimiter = ";"; escapes = 1 }
-              # A load beside the agent's database must not reach it by its name.
+              # In a load beside the agent's database, that name means the loaded one.
               BEGIN { if (target != final) source[final] }
               NR == 1 { sub(/^\357\273\277/, ""); crlf = /\r$/ }
               {
@@ -956,10 +960,11 @@ spec:
             [ -e "$whole" ] || fail "the dump is incomplete"
             rm "$whole"
           }
-          # What all MySQL scripts begin with: the one dump and the one load. Both run as the agent's user, who owns one database and nothing else.
+          # What all MySQL scripts begin with: the one dump and the one load. Neither has more rights than the agent's user, who owns one database.
 
           # A restore loads into the first of these databases, and tries with the second whether its tables can be moved.
-          loaded=mandalaloaded moved=mandalamoved
+          # It loads as a user who has only the first, so that no statement of a dump reaches the present data.
+          loaded=mandalaloaded moved=mandalamoved load_user=mandalaloader
           address=--host=$DATABASE_HOST
 
           client() {
@@ -1030,6 +1035,9 @@ spec:
           GRANT ALL ON \`$DATABASE_NAME\`.* TO '$DATABASE_USER'@'%';
           GRANT ALL ON $loaded.* TO '$DATABASE_USER'@'%';
           GRANT ALL ON $moved.* TO '$DATABASE_USER'@'%';
+          CREATE USER IF NOT EXISTS $load_user@'%';
+          ALTER USER $load_user@'%' IDENTIFIED BY '$DATABASE_PASSWORD';
+          GRANT ALL ON $loaded.* TO $load_user@'%';
           DROP PROCEDURE IF EXISTS mysql.install_hashes;
           DELIMITER \$\$
           CREATE PROCEDURE mysql.install_hashes() BEGIN DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END; INSTALL COMPONENT 'file://component_classic_hashing'; END\$\$
@@ -1050,7 +1058,7 @@ spec:
           tokenizer() {
             cat <<'AWK'
           BEGIN { FS = "\n"; delimiter = ";"; escapes = 1 }
-          # A load beside the agent's database must not reach it by its name.
+          # In a load beside the agent's database, that name means the loaded one.
           BEGIN { if (target != final) source[final] }
           NR == 1 { sub(/^\357\273\277/, ""); crlf = /\r$/ }
           {
@@ -1804,10 +1812,11 @@ spec:
             [ -e "$whole" ] || fail "the dump is incomplete"
             rm "$whole"
           }
-          # What all MySQL scripts begin with: the one dump and the one load. Both run as the agent's user, who owns one database and nothing else.
+          # What all MySQL scripts begin with: the one dump and the one load. Neither has more rights than the agent's user, who owns one database.
 
           # A restore loads into the first of these databases, and tries with the second whether its tables can be moved.
-          loaded=mandalaloaded moved=mandalamoved
+          # It loads as a user who has only the first, so that no statement of a dump reaches the present data.
+          loaded=mandalaloaded moved=mandalamoved load_user=mandalaloader
           address=--host=$DATABASE_HOST
 
           client() {
@@ -1878,6 +1887,9 @@ spec:
           GRANT ALL ON \`$DATABASE_NAME\`.* TO '$DATABASE_USER'@'%';
           GRANT ALL ON $loaded.* TO '$DATABASE_USER'@'%';
           GRANT ALL ON $moved.* TO '$DATABASE_USER'@'%';
+          CREATE USER IF NOT EXISTS $load_user@'%';
+          ALTER USER $load_user@'%' IDENTIFIED BY '$DATABASE_PASSWORD';
+          GRANT ALL ON $loaded.* TO $load_user@'%';
           DROP PROCEDURE IF EXISTS mysql.install_hashes;
           DELIMITER \$\$
           CREATE PROCEDURE mysql.install_hashes() BEGIN DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END; INSTALL COMPONENT 'file://component_classic_hashing'; END\$\$
@@ -1898,7 +1910,7 @@ spec:
           tokenizer() {
             cat <<'AWK'
           BEGIN { FS = "\n"; delimiter = ";"; escapes = 1 }
-          # A load beside the agent's database must not reach it by its name.
+          # In a load beside the agent's database, that name means the loaded one.
           BEGIN { if (target != final) source[final] }
           NR == 1 { sub(/^\357\273\277/, ""); crlf = /\r$/ }
           {
@@ -2264,11 +2276,7 @@ spec:
             drop="DROP DATABASE IF EXISTS $loaded; DROP DATABASE IF EXISTS $moved"
             trap 'client --execute "$drop" || true' EXIT
             client --execute "$drop; CREATE DATABASE $loaded; CREATE DATABASE $moved"
-            load_dump "$copy" "$loaded" ||
-              fail "MySQL cannot load this $kind beside the present data. If it lacks room or memory, raise databases.mysql.size or .memory with 'mandala agent set'"
-            [ "$kind" = backup ] || (DATABASE_NAME=$loaded; check_import)
-            note_warnings
-            gzip -dc "$copy" | head -n 1 | grep -q '^ALTER DATABASE COLLATE ' || read_back_programs
+            (DATABASE_USER=$load_user load_beside)
             move_tables "$loaded" >"$work/move"
             loader "$moved" <"$work/move"
             move_tables "$moved" >"$work/move"
@@ -2277,6 +2285,14 @@ spec:
             if [ "$exists" = 0 ]; then changes_begin; else drop_database; fi
             client --execute "CREATE DATABASE \`$DATABASE_NAME\`"
             cat "$work/move" "$work/programs" | loader "$DATABASE_NAME"
+          }
+
+          load_beside() {
+            load_dump "$copy" "$loaded" ||
+              fail "MySQL cannot load this $kind beside the present data. If it lacks room or memory, raise databases.mysql.size or .memory with 'mandala agent set'"
+            [ "$kind" = backup ] || (DATABASE_NAME=$loaded check_import)
+            note_warnings
+            [ "$copy" = "$folder/$COPY" ] || read_back_programs
           }
 
           # Another agent's open transaction would hold this up for a year. MySQL locks all tables before it drops the first, so the data is whole
@@ -2314,12 +2330,13 @@ spec:
             note_zero_dates
           }
 
-          # Only the dumps of dump_database are sure to create their views, triggers, routines and events again on the finished tables.
-          # Others may need a table that they drop later, as phpMyAdmin's do for each view.
+          # Only a backup is sure to create its views, triggers, routines and events again on the finished tables.
+          # Other dumps may need a table that they drop later, as phpMyAdmin's do for each view.
           read_back_programs() {
-            (DATABASE_NAME=$loaded; dump_database "$(likely_collation)" --no-data) >"$work/schema"
+            (DATABASE_NAME=$loaded dump_schema) >"$work/schema"
             rewrite "$loaded" "$work/programs" <"$work/schema" >/dev/null 2>&1 || fail "MySQL cannot read back what this dump has made"
           }
+          dump_schema() { dump_database "$(likely_collation)" --no-data; }
 
           note_zero_dates() {
             client --raw "$DATABASE_NAME" >"$work/dates" <<SQL

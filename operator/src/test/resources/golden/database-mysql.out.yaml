@@ -136,10 +136,11 @@ spec:
             [ -e "$whole" ] || fail "the dump is incomplete"
             rm "$whole"
           }
-          # What all MySQL scripts begin with: the one dump and the one load. Both run as the agent's user, who owns one database and nothing else.
+          # What all MySQL scripts begin with: the one dump and the one load. Neither has more rights than the agent's user, who owns one database.
 
           # A restore loads into the first of these databases, and tries with the second whether its tables can be moved.
-          loaded=mandalaloaded moved=mandalamoved
+          # It loads as a user who has only the first, so that no statement of a dump reaches the present data.
+          loaded=mandalaloaded moved=mandalamoved load_user=mandalaloader
           address=--host=$DATABASE_HOST
 
           client() {
@@ -210,6 +211,9 @@ spec:
           GRANT ALL ON \`$DATABASE_NAME\`.* TO '$DATABASE_USER'@'%';
           GRANT ALL ON $loaded.* TO '$DATABASE_USER'@'%';
           GRANT ALL ON $moved.* TO '$DATABASE_USER'@'%';
+          CREATE USER IF NOT EXISTS $load_user@'%';
+          ALTER USER $load_user@'%' IDENTIFIED BY '$DATABASE_PASSWORD';
+          GRANT ALL ON $loaded.* TO $load_user@'%';
           DROP PROCEDURE IF EXISTS mysql.install_hashes;
           DELIMITER \$\$
           CREATE PROCEDURE mysql.install_hashes() BEGIN DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END; INSTALL COMPONENT 'file://component_classic_hashing'; END\$\$
@@ -230,7 +234,7 @@ spec:
           tokenizer() {
             cat <<'AWK'
           BEGIN { FS = "\n"; delimiter = ";"; escapes = 1 }
-          # A load beside the agent's database must not reach it by its name.
+          # In a load beside the agent's database, that name means the loaded one.
           BEGIN { if (target != final) source[final] }
           NR == 1 { sub(/^\357\273\277/, ""); crlf = /\r$/ }
           {
