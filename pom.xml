@@ -82,61 +82,64 @@
 
     <acme4j.version>4.0.0</acme4j.version>
     <angus-mail.version>2.0.5</angus-mail.version>
-    <archunit.version>1.4.1</archunit.version>
-    <assertj.version>3.27.6</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
-    <caffeine.version>3.2.3</caffeine.version>
+    <archunit.version>1.5.1</archunit.version>
+    <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-io.version>2.20.0</commons-io.version>
-    <crd-generator.version>7.5.2</crd-generator.version>
-    <dnsjava.version>3.6.4</dnsjava.version>
-    <error-prone.version>2.42.0</error-prone.version>
-    <fabric8.version>7.8.0</fabric8.version>
-    <flyway.version>13.12.0</flyway.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <crd-generator.version>7.9.0</crd-generator.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <!-- Version 8 needs Jackson 3, as do the next versions of the JSON schema generator and of the Logstash encoder. -->
+    <fabric8.version>7.9.1</fabric8.version>
+    <flyway.version>13.15.0</flyway.version>
     <google-java-format.version>1.30.0</google-java-format.version>
     <hikaricp.version>7.1.0</hikaricp.version>
-    <greenmail.version>2.1.8</greenmail.version>
-    <guava.version>33.5.0-jre</guava.version>
-    <helidon.version>4.5.0</helidon.version>
-    <httpclient5.version>5.5.1</httpclient5.version>
+    <greenmail.version>2.1.19</greenmail.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <helidon.version>4.5.5</helidon.version>
+    <httpclient5.version>5.7</httpclient5.version>
     <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
-    <mcp.version>2.2.0</mcp.version>
-    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
+    <mcp.version>2.2.1</mcp.version>
+    <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jdbi.version>3.55.0</jdbi.version>
-    <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <jdbi.version>3.56.0</jdbi.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
     <jib-core.version>0.28.1</jib-core.version>
+    <!-- Its JUnit extension has no later version. -->
     <josdk.version>5.2.3</josdk.version>
-    <josdk-webhooks.version>3.0.0</josdk-webhooks.version>
+    <josdk-webhooks.version>3.0.5</josdk-webhooks.version>
     <json-canonicalization.version>1.1</json-canonicalization.version>
     <!-- Version 3 needs Jackson 3. Not managed, because CycloneDX needs version 1. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.13.4</junit.version>
-    <logback.version>1.5.20</logback.version>
+    <junit.version>6.1.3</junit.version>
+    <logback.version>1.6.10</logback.version>
     <logstash-encoder.version>8.1</logstash-encoder.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <mysql-connector.version>9.7.0</mysql-connector.version>
-    <nimbus-jose-jwt.version>10.5</nimbus-jose-jwt.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <mysql-connector.version>26.10.0</mysql-connector.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- The last version without telemetry on Linux. -->
     <onnxruntime.version>1.28.0</onnxruntime.version>
-    <opentelemetry.version>1.67.0</opentelemetry.version>
-    <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <quicktheories.version>0.26</quicktheories.version>
+    <!-- The last version with a build for macOS. -->
     <secp256k1.version>0.22.0</secp256k1.version>
     <semver4j.version>6.0.0</semver4j.version>
     <sigstore.version>2.0.0</sigstore.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <tink.version>1.24.0</tink.version>
-    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
-    <testcontainers.version>1.21.4</testcontainers.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
   <dependencyManagement>
@@ -720,7 +723,7 @@
       </dependency>
       <dependency>
         <groupId>org.testcontainers</groupId>
-        <artifactId>k3s</artifactId>
+        <artifactId>testcontainers-k3s</artifactId>
         <version>${testcontainers.version}</version>
       </dependency>
       <dependency>
@@ -803,37 +806,37 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${test.jvm.options} -Djazzer.hooks=${jazzer.hooks}</argLine>
@@ -856,7 +859,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${test.jvm.options} -Djazzer.hooks=${jazzer.hooks}</argLine>
@@ -882,7 +885,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -891,7 +894,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>3.8</version>
+                  <version>3.10</version>
                 </requireMavenVersion>
                 <requirePluginVersions/>
                 <banDuplicatePomDependencyVersions/>
@@ -904,7 +907,7 @@
         <!-- Maven itself may run on any JDK from 17; the code is compiled and tested by a JDK 25 that this finds on the machine. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <goals>
@@ -919,7 +922,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <!-- Warnings and Error Prone are left to .ci/java/lint.sh, because they make a compilation four times as long. -->
           <parameters>true</parameters>
@@ -935,7 +938,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.0.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <googleJavaFormat>
@@ -1064,7 +1067,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.5.1</version>
+            <version>3.8.1</version>
             <inherited>false</inherited>
             <executions>
               <execution>

@@ -6,7 +6,7 @@ for part in lib conda go java ../tests/cluster/checks; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
-"$HERE/programs.sh" linters
+"$HERE/programs.sh" linters staticcheck
 PATH=$BIN:$(find_go):$PATH
 export CGO_ENABLED=0 GOTOOLCHAIN=local GOFLAGS="-trimpath -buildvcs=false"
 cd "$CHECKOUT" || exit

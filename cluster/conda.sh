@@ -29,9 +29,12 @@ conda_install() { # name of the lock file, folder [, folder at run time]
   rm -rf "$target"; mv "$work" "$target"
 }
 
-# Puts npm on the PATH of a machine that lacks it.
+# Puts Node.js 26 and its npm on the PATH of a machine that lacks them.
 find_npm() {
-  command -v npm >/dev/null || { conda_install nodejs "$CACHE/packages/nodejs"; PATH=$PATH:$CACHE/packages/nodejs/bin; }
+  local folder=$CACHE/packages/nodejs-26
+  if command -v npm >/dev/null && [ "$(node -p 'parseInt(process.versions.node)')" -ge 26 ]; then return; fi
+  [ -x "$folder/bin/npm" ] || conda_install nodejs "$folder"
+  PATH=$folder/bin:$PATH
 }
 
 conda_problem() { # log: what went wrong, for a person

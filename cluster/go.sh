@@ -1,16 +1,20 @@
 # Compiles the Go programs that are nowhere to be had ready-made. Sourced after lib.sh and conda.sh, not run.
 # shellcheck shell=bash
-GO_MINOR=26 # Go 1.26 or later
+GO_MINOR=27 # Go 1.27 or later
+GO_DOWNLOAD=go1.27.5
 # These programs mostly wait: they are compiled for a short build, without inlining and without tables for debuggers.
 SHORT_BUILD='all=-l -dwarf=false'
 
-find_go() { # prints the folder of a Go that is new enough; without one it comes from conda-forge
+find_go() { # prints the folder of a Go that is new enough
   local go
   for go in "$(command -v go || true)" /usr/local/go/bin/go; do
     if [ -x "$go" ] && [ "$(GOTOOLCHAIN=local "$go" env GOVERSION | cut -d. -f2 | grep -oE '^[0-9]+')" -ge $GO_MINOR ]; then dirname "$go"; return; fi
   done
+  # The Go of conda-forge is older, and downloads this one from the module proxy.
   [ -x "$CACHE/packages/go/bin/go" ] || conda_install go "$CACHE/packages/go" >&2
-  echo "$CACHE/packages/go/bin"
+  go=$(cd / && GOMODCACHE=$CACHE/packages/go/toolchains GOFLAGS=-modcacherw GOTOOLCHAIN=$GO_DOWNLOAD "$CACHE/packages/go/bin/go" env GOROOT) ||
+    die "there is no Go 1.$GO_MINOR here, and $GO_DOWNLOAD cannot be downloaded. Install it (https://go.dev/dl/), then run this again."
+  echo "$go/bin"
 }
 
 # Its own caches, which are removed when nothing is left to compile.

@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>org.testcontainers</groupId>
-      <artifactId>k3s</artifactId>
+      <artifactId>testcontainers-k3s</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

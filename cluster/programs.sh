@@ -18,7 +18,8 @@
 #   mysql           the server of the MySQL image, which tests run without root
 #   seaweedfs       S3-compatible storage, for tests
 #   compose         Docker Compose, which tests compare our reader with
-#   linters         ShellCheck, Ruff, Staticcheck and actionlint
+#   linters         ShellCheck, Ruff and actionlint
+#   staticcheck     the linter of Go, whose ready-made build reads only older versions of Go
 # Result: $MANDALA_CACHE/packages/<name>-<hash>, and $MANDALA_CACHE/bin/* as links to the current ones.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -139,7 +140,7 @@ get() ( # name, folder: nothing half-made is left under the final name
     kubernetes) need_free_space "$CACHE" 3 "for the programs of the cluster"; get_kubernetes "$work" "$2" ;;
     gvisor) need_free_space "$CACHE" 3 "to compile $1"; get_gvisor "$work" ;;
     prometheus) get_static_programs prometheus "$work" "$2" prometheus ;; # Debian's cannot find pods by itself
-    linters) get_static_programs linters "$work" "$2" shellcheck ruff staticcheck actionlint ;;
+    linters) get_static_programs linters "$work" "$2" shellcheck ruff actionlint ;;
     seaweedfs) get_static_programs seaweedfs "$work" "$2" weed ;;
     compose) get_static_programs compose "$work" "$2" docker-compose ;;
     mysql) get_mysql "$work" "$2" ;;

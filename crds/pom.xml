@@ -32,13 +32,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The generator's own; the version of Jackson's BOM is not published for it. -->
-      <groupId>com.fasterxml.jackson.module</groupId>
-      <artifactId>jackson-module-jsonSchema</artifactId>
-      <version>2.21.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-httpclient-jdk</artifactId>
       <scope>test</scope>

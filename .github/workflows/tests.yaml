@@ -16,7 +16,9 @@ jobs:
         with:
           persist-credentials: false
       - name: Check the format and run the unit tests
-        run: JAVA_HOME=$JAVA_HOME_25_X64 mvn -T1C verify
+        run: |
+          . cluster/lib.sh && . cluster/java.sh && find_jdk && find_maven
+          JAVA_HOME=$JDK "$MAVEN" -T1C verify
   core:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

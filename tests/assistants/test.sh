@@ -8,9 +8,7 @@ for part in lib conda settings; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
-# The conformance suite needs Node.js 22.
-[ -x "$CACHE/packages/nodejs/bin/node" ] || conda_install nodejs "$CACHE/packages/nodejs"
-PATH=$CACHE/packages/nodejs/bin:$PATH
+find_npm
 cd "$CHECKOUT/tests/assistants"
 if ! sha256sum --check --status target/installed 2>/dev/null; then
   npm ci --ignore-scripts --no-audit >&2

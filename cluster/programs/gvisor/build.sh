@@ -7,7 +7,7 @@ get_gvisor() { # target
   local parts=$1/bin/gvisor-bin source flags=(-Os -ffreestanding -fno-stack-protector -static -nostdlib)
   "$HERE/packages.sh" g++ # Unlike gcc, it depends on the headers of Linux.
   go_environment
-  export GOTOOLCHAIN=auto # It needs a newer Go than conda-forge has. Its go.mod names the version.
+  export GOTOOLCHAIN=auto # Its go.mod may name a later patch than the machine's Go.
   mkdir -p "$parts" "$1/source"
   cp "$HERE"/programs/gvisor/go.{mod,sum} "$1/source"
   cd "$1/source" || return

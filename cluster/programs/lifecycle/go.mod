@@ -1,6 +1,6 @@
 module mandala.network/local-cluster/lifecycle
 
-go 1.26.0
+go 1.27.0
 
 tool (
 	github.com/buildpacks/lifecycle/cmd/launcher

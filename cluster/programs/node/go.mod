@@ -1,6 +1,6 @@
 module mandala.network/local-cluster/node
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/Sirupsen/logrus v0.11.0 // indirect

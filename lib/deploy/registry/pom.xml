@@ -40,7 +40,7 @@
       <!-- The schema of CycloneDX and its check. -->
       <groupId>org.cyclonedx</groupId>
       <artifactId>cyclonedx-core-java</artifactId>
-      <version>11.0.1</version>
+      <version>13.5.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

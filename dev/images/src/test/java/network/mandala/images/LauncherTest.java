@@ -61,7 +61,7 @@ class LauncherTest {
     script("cluster/requirements.sh", "is_root() { :; }; check_requirements() { :; }\n");
     script("jdk/bin/javac", "");
     script("jdk/bin/jlink", "");
-    script("bin/mvn", "#!/bin/sh\necho Apache Maven 3.9.16\n");
+    script("bin/mvn", "#!/bin/sh\necho Apache Maven 3.10.3\n");
     script("jdk/bin/java", "#!/bin/sh\nfor last; do :; done\necho \"command: $last\"\n");
     Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
   }
@@ -199,7 +199,7 @@ class LauncherTest {
         "bin/mvn",
         """
         #!/bin/sh
-        [ "$1" != --version ] || exec echo Apache Maven 3.9.16
+        [ "$1" != --version ] || exec echo Apache Maven 3.10.3
         echo "[ERROR] in $PWD with" operator/*; exit 1
         """);
     // Root can write anywhere, so this answers in its place.

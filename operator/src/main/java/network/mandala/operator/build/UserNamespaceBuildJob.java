@@ -143,7 +143,7 @@ final class UserNamespaceBuildJob {
         .withNewSecret()
         .withSecretName(input.jobName())
         .withDefaultMode(0440)
-        .withItems(keys.stream().map(key -> new KeyToPath(key, null, key)).toList())
+        .withItems(keys.stream().map(key -> new KeyToPath(key, null, key, null)).toList())
         .endSecret()
         .build();
   }

@@ -62,7 +62,7 @@ final class SporeFiles {
   private static Volume volume(String name, SporeFile file) {
     // Without the item, the kubelet would mount an empty folder in place of a missing key.
     List<KeyToPath> items =
-        file.key() == null ? List.of() : List.of(new KeyToPath(file.key(), null, file.key()));
+        file.key() == null ? List.of() : List.of(new KeyToPath(file.key(), null, file.key(), null));
     var volume = new VolumeBuilder().withName(name);
     return file.secretRef() != null
         ? volume

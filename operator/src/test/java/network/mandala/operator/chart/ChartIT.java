@@ -56,7 +56,7 @@ class ChartIT {
         "--set",
         "ledger.database.url=jdbc:mysql://db.example.com/ledger,ledger.database.existingSecret=db",
         "--set",
-        "ledger.nodeKey.existingSecret=node",
+        "ledger.nodeKey.existingSecret=node,spores.sigstoreTrustedRoot=root",
         "--set",
         "billing.prometheus.url=https://p.example.com/api,billing.prometheus.caSecret=ca",
         "--set",

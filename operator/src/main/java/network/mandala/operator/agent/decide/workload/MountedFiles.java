@@ -103,7 +103,7 @@ record MountedFiles(ReleaseContent content, PodCredentials credentials) {
               : inForce(file.source());
       items
           .computeIfAbsent(source.name(), _ -> new ArrayList<>())
-          .add(new KeyToPath(source.key(), null, FILES + file.path()));
+          .add(new KeyToPath(source.key(), null, FILES + file.path(), null));
     }
     return items.entrySet().stream()
         .map(
