@@ -60,7 +60,7 @@ export async function exportDump(database: Database): Promise<Blob> {
     await checkGzip(output);
     return output;
   } catch (error) {
-    throw new Error(`Nothing was exported: ${(error as Error).message}`);
+    throw new Error(`Nothing was exported: ${(error as Error).message}`, { cause: error });
   }
 }
 
