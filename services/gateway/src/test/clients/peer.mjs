@@ -2,10 +2,10 @@
 import { createInterface } from 'node:readline'
 import { createServer } from 'node:http'
 import { randomUUID } from 'node:crypto'
-import { ed25519 } from '@noble/curves/ed25519'
-import { schnorr } from '@noble/curves/secp256k1'
-import { sha256 } from '@noble/hashes/sha2'
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils'
+import { ed25519 } from '@noble/curves/ed25519.js'
+import { schnorr } from '@noble/curves/secp256k1.js'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import stringify from 'fast-json-stable-stringify'
 import { nip19 } from 'nostr-tools'
 
@@ -27,7 +27,7 @@ function verify(envelope, profile = 'schnorr', publicKey) {
   const signature = Buffer.from(envelope.sig, 'base64')
   return profile === 'ed25519'
     ? ed25519.verify(signature, canonical(envelope), hexToBytes(publicKey ?? envelope.keyId))
-    : schnorr.verify(signature, sha256(canonical(envelope)), publicOf(envelope.keyId))
+    : schnorr.verify(signature, sha256(canonical(envelope)), hexToBytes(publicOf(envelope.keyId)))
 }
 
 let beats = []

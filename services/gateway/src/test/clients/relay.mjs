@@ -1,9 +1,9 @@
 // A relay of Nostr, a list of relays and a router that takes manifests, on published packages alone: whether an event or a signature is good, they say.
 import { createInterface } from 'node:readline'
 import { createServer } from 'node:http'
-import { schnorr } from '@noble/curves/secp256k1'
-import { sha256 } from '@noble/hashes/sha2'
-import { hexToBytes } from '@noble/hashes/utils'
+import { schnorr } from '@noble/curves/secp256k1.js'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { hexToBytes } from '@noble/hashes/utils.js'
 import stringify from 'fast-json-stable-stringify'
 import { finalizeEvent, nip19, nip98, verifyEvent } from 'nostr-tools'
 import relayCore from '@nostr-relay/core'
@@ -30,7 +30,7 @@ class Memory extends relayCommon.EventRepository {
 
 function verifyManifest({ signature, ...unsigned }) {
   const canonical = new TextEncoder().encode(stringify(unsigned))
-  return schnorr.verify(Buffer.from(signature.signature, 'base64'), sha256(canonical), nip19.decode(signature.keyId).data)
+  return schnorr.verify(Buffer.from(signature.signature, 'base64'), sha256(canonical), hexToBytes(nip19.decode(signature.keyId).data))
 }
 
 const operations = {
