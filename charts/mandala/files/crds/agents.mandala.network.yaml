@@ -65,6 +65,7 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "A tenant's application, run from an image or built from source."
           properties:
             spec:
               properties:
@@ -2210,7 +2211,6 @@ spec:
               rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
             - message: "the name of an Agent does not end with -frontend: such names belong to the frontends of other agents"
               rule: '!self.metadata.name.endsWith(''-frontend'')'
-          description: "A tenant's application, run from an image or built from source."
           required:
             - spec
       served: true

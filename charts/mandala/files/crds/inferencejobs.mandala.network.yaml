@@ -62,6 +62,7 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: A queued prompt or program that ends with a signed receipt.
           properties:
             spec:
               properties:
@@ -547,7 +548,6 @@ spec:
               rule: self.metadata.name.size() <= 63
             - message: "the name of an InferenceJob starts with a letter and has only lower-case letters, digits and '-'"
               rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
-          description: A queued prompt or program that ends with a signed receipt.
           required:
             - spec
       served: true

@@ -53,6 +53,7 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "A tenant: an isolated namespace with a quota and a balance."
           properties:
             spec:
               properties:
@@ -533,7 +534,6 @@ spec:
               rule: "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
             - message: the names mandala and system are reserved; choose another name
               rule: "!(self.metadata.name in ['mandala', 'system'])"
-          description: "A tenant: an isolated namespace with a quota and a balance."
       served: true
       storage: true
       subresources:

@@ -70,6 +70,7 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "Pods, or an external server, that serve one model behind the gateway."
           properties:
             spec:
               properties:
@@ -736,7 +737,6 @@ spec:
               rule: self.metadata.name.size() <= 40
             - message: "the name of a Runner starts with a letter and has only lower-case letters, digits and '-': it is part of the names of its pods"
               rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
-          description: "Pods, or an external server, that serve one model behind the gateway."
           required:
             - spec
       served: true

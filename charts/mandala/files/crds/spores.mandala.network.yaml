@@ -69,6 +69,7 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "A signed bundle that runs as a service, with blue-green updates."
           properties:
             spec:
               properties:
@@ -555,7 +556,6 @@ spec:
               rule: self.metadata.name.size() <= 40
             - message: "the name of a Spore starts with a letter and has only lower-case letters, digits and '-': it is part of its path and of names of its pods"
               rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
-          description: "A signed bundle that runs as a service, with blue-green updates."
           required:
             - spec
       served: true

@@ -143,6 +143,7 @@ class MainTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "agnet | unknown command 'agnet' | Did you mean 'mandala agent'? See 'mandala --help'.",
         "logs shop | unknown command | Did you mean 'mandala agent logs'?",

@@ -96,6 +96,7 @@ class OfferTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       textBlock =
           """
           --max-price -1                                | --max-price must be 0 to

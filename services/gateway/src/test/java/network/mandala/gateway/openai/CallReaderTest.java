@@ -43,6 +43,7 @@ class CallReaderTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "CHAT | 'reasoning_effort':'low' | {'reasoning_effort':'low'}",
         "CHAT | 'reasoning_effort':'none' | {'chat_template_kwargs':{'enable_thinking':false}}",
@@ -63,6 +64,7 @@ class CallReaderTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "'reasoning_effort':'utmost' | reasoning_effort",
         "'reasoning_effort':7 | reasoning_effort",

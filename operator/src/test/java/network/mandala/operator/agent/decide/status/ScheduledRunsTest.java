@@ -60,6 +60,7 @@ class ScheduledRunsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       textBlock =
           """
           {cron: '0 7 * * *'}                   | Scheduled   | 2026-03-02T07:00:00Z | starts at 2026-03-02 07:00 Etc/UTC if it has ended by then

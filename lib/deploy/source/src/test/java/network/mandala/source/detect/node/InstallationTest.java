@@ -20,6 +20,7 @@ class InstallationTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       nullValues = "-",
       value = {
         "- | - | - | npm",
