@@ -28,6 +28,7 @@ final class JavaRuntime {
           "jdk.httpserver",
           "jdk.jcmd",
           "jdk.management",
+          "jdk.net",
           "jdk.unsupported");
 
   /** Security providers of other modules than those. */
