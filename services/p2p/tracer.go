@@ -1,6 +1,8 @@
 package main
 
 import (
+	"time"
+
 	pubsub "github.com/libp2p/go-libp2p-pubsub"
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/core/protocol"
@@ -47,3 +49,5 @@ func (tracer) ThrottlePeer(peer.ID)                 {}
 func (tracer) RecvRPC(*pubsub.RPC)                  {}
 func (tracer) SendRPC(*pubsub.RPC, peer.ID)         {}
 func (tracer) DropRPC(*pubsub.RPC, peer.ID)         {}
+
+func (tracer) SendRPCCompleted(*pubsub.RPC, peer.ID, time.Duration) {}
