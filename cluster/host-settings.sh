@@ -34,7 +34,7 @@ npm_registry() { # only when somebody has configured one
   [ "$here" = "$default" ] || echo "$here"
 }
 
-pip_setting() { python3 -m pip config get "global.$1" 2>/dev/null || true; }
+pip_setting() { (cd / && python3 -m pip config get "global.$1" 2>/dev/null) || true; }
 
 environment() {
   local http=${HTTP_PROXY:-${http_proxy:-}} https=${HTTPS_PROXY:-${https_proxy:-}} none=${NO_PROXY:-${no_proxy:-}}

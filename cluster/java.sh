@@ -30,7 +30,8 @@ find_maven() { # sets MAVEN; JDK is known
 # MVNW_REPOURL names a mirror, as it does for Maven's wrapper.
 get_maven() ( # folder
   url=${MVNW_REPOURL:-https://repo.maven.apache.org/maven2}/org/apache/maven/apache-maven/$MAVEN_VERSION/apache-maven-$MAVEN_VERSION-bin.tar.gz
-  missing="there is no Maven 3.10 or later here" advice="Install it (https://maven.apache.org/install.html), then run this again."
+  missing="there is no Maven 3.10 or later here" advice="Install it (https://maven.apache.org/install.html), or name a mirror in MVNW_REPOURL."
+  command -v curl >/dev/null || "$LIB/packages.sh"
   mkdir -p "$CACHE/packages"; work=$(mktemp -d "$1.XXXXXX"); trap 'rm -rf "$work"' EXIT
   curl --fail --silent --show-error --location --connect-timeout 20 --max-time 600 --output "$work/archive" "$url" ||
     die "$missing, and $url cannot be downloaded. $advice"

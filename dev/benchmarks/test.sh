@@ -36,7 +36,7 @@ mapfile -t commands < <(grep '^[^ ]' "$EXPECTED" | grep -E -- "${2:-.}")
 [ "${#commands[@]}" -gt 0 ] || { echo "no command of $EXPECTED matches '$2'" >&2; exit 2; }
 mkdir -p "$LOGS"
 # shellcheck source=/dev/null
-PATH=$PATH:$(HERE=$CHECKOUT/cluster; for part in lib conda go; do . "$HERE/$part.sh"; done; find_go)
+PATH=$(HERE=$CHECKOUT/cluster; for part in lib conda go; do . "$HERE/$part.sh"; done; find_go):$PATH
 [ "$1" = scale ] || require "the benchmarks compile" compile_benchmarks
 for command in "${commands[@]}"; do check "$command" prints_what_is_expected "$command"; done
 end_checks

@@ -1,6 +1,5 @@
 // A peer on js-libp2p, controlled by lines of JSON: {id, op, ...} is answered by {id, result} or {id, error}.
 // It reports {message} for gossip, and {request}, which the op "respond" answers. It ends when its input closes.
-import './node20.mjs'
 import { generateKeyPairSync } from 'node:crypto'
 import { createInterface } from 'node:readline'
 import { privateKeyFromRaw } from '@libp2p/crypto/keys'

@@ -57,6 +57,8 @@ class LauncherTest {
     script("dev/images/build.sh", NOTE);
     script("cluster/start.sh", NOTE);
     script("cluster/packages.sh", "");
+    script("cluster/go.sh", "find_go() { echo /opt/go/bin; }\n");
+    script("cluster/conda.sh", "find_npm() { :; }\n");
     // RequirementsTest has the real one.
     script("cluster/requirements.sh", "is_root() { :; }; check_requirements() { :; }\n");
     script("jdk/bin/javac", "");
