@@ -19,6 +19,7 @@ ERROR_PRONE=(
   -Xep:StringSplitter:OFF       # It asks for Guava's Splitter, and the modules do not use Guava.
   -Xep:ImmutableEnumChecker:OFF # It takes List.of and Map.of for mutable, and asks for Guava's collections.
   -Xep:AnnotateFormatMethod:OFF # It asks for Error Prone's annotations, on which the modules do not depend.
+  -Xep:InlineFormatString:OFF   # A long template is easier to read under a name than inside a call.
   -Xep:ArrayRecordComponent:OFF # Records carry bodies and signatures, and the JDK has no immutable type for bytes.
 )
 ALL_CHECKS=("-Xlint:all,-processing,-serial,-classfile,-options" "${ERROR_PRONE[*]}")

@@ -28,8 +28,7 @@ async function open(page: Page, path: string, agents = 1000) {
   };
   await page.route('**', (route) => {
     const { pathname } = new URL(route.request().url());
-    if (pathname === '/v2/projects/p')
-      return route.fulfill({ json: { id: 'p', name: 'large', role: 'owner', state: 'READY', agents } });
+    if (pathname === '/v2/projects/p') return route.fulfill({ json: { id: 'p', name: 'large', role: 'owner', state: 'READY', agents } });
     if (pathname.startsWith('/v2/'))
       return route.fulfill({ json: { result: results[pathname.split('/').pop() ?? '']?.(route.request().postDataJSON()) } });
     const file = process.env.CONSOLE_FILES + pathname;

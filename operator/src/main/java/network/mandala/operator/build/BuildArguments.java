@@ -66,6 +66,6 @@ public record BuildArguments(Map<String, String> values, Map<String, SecretKey> 
                         false)
                     .endValueFrom()
                     .build()));
-    return all;
+    return List.copyOf(all);
   }
 }

@@ -49,6 +49,7 @@ final class Compaction {
   private final AtomicReferenceArray<Object> recent = new AtomicReferenceArray<>(SLOTS);
 
   /** Changes the object in place, so call it before other threads see it. */
+  @SuppressWarnings("ReferenceEquality") // An equal value may be a smaller instance.
   void compact(Object object) {
     try {
       for (var field : FIELDS.get(object.getClass())) {

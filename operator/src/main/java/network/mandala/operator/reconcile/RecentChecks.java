@@ -24,6 +24,7 @@ final class RecentChecks {
   private final SequencedMap<String, Check> checks = new LinkedHashMap<>();
 
   /** Whether this version of the live object has passed for an equal desired one. */
+  @SuppressWarnings("ReferenceEquality")
   boolean hasPassed(HasMetadata desired, HasMetadata live) {
     var check = find(live.getMetadata().getUid());
     return check != null

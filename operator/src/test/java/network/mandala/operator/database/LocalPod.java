@@ -57,7 +57,7 @@ record LocalPod(Process process, Path folder) {
     process
         .children()
         .flatMap(ProcessHandle::children)
-        .min(Comparator.comparing(ProcessHandle::pid))
+        .min(Comparator.comparingLong(ProcessHandle::pid))
         .ifPresent(ProcessHandle::destroy);
     exitCode();
   }

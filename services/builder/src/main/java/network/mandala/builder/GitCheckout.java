@@ -115,7 +115,7 @@ record GitCheckout(String url, String revision, String token, Limits limits) {
       for (int entries = 1; tree.next(); entries++) {
         if (tree.isSubtree()) {
           tree.enterSubtree();
-        } else if (tree.getFileMode() != FileMode.GITLINK) {
+        } else if (!FileMode.GITLINK.equals(tree.getRawMode(0))) {
           bytes += tree.getObjectReader().getObjectSize(tree.getObjectId(0), Constants.OBJ_BLOB);
         }
         if (bytes > limits.expandedBytes() || entries > limits.files()) {

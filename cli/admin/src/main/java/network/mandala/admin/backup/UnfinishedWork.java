@@ -79,7 +79,7 @@ final class UnfinishedWork {
                 .formatted(agent.describe(), engine));
       }
     }
-    return notes;
+    return List.copyOf(notes);
   }
 
   /** Returns whether there was an unfinished request. */

@@ -76,7 +76,7 @@ record ObstacleSearch(KubernetesClient client, List<UnsupportedFields> unsupport
         found.add(Obstacle.ARCHIVES);
       }
       Obstacle.ofPrices(access.ledger().prices().history()).ifPresent(found::add);
-      return found;
+      return List.copyOf(found);
     } catch (RuntimeException e) {
       throw new Failure(
           "the ledger cannot be asked for its archives and prices (%s)".formatted(Failure.words(e)),

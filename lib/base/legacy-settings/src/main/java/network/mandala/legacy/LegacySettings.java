@@ -32,7 +32,7 @@ public final class LegacySettings {
         problems.add("%s: must be at most %d characters".formatted(variable, MOST_CHARACTERS));
       } else if (!text.isEmpty()) {
         try {
-          var unused = variable.form().parser().apply(text);
+          var _ = variable.form().parser().apply(text);
           given.put(variable.name(), text);
         } catch (IllegalArgumentException mayHoldTheValue) {
           problems.add("%s: must be %s".formatted(variable, variable.form().description()));

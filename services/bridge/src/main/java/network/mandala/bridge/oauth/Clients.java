@@ -36,7 +36,7 @@ public final class Clients {
 
   private final ClientDocuments documents =
       new ClientDocuments(
-          new AddressRules(List.of()), SSLContexts::createSystemDefault, Duration.ofSeconds(10));
+          new AddressRules(List.of()), SSLContexts::createDefault, Duration.ofSeconds(10));
 
   public static Reply register(IncomingRequest request) {
     var metadata = Client.parseMetadata(request.body().bytes(MAX_BODY_BYTES));

@@ -37,7 +37,7 @@ final class BucketHttp implements SdkHttpClient {
   private long totalBytes;
 
   BucketHttp(AddressRules rules) {
-    http = GuardedClients.create(rules, SSLContexts.createSystemDefault(), Duration.ofMinutes(1));
+    http = GuardedClients.create(rules, SSLContexts.createDefault(), Duration.ofMinutes(1));
   }
 
   @Override

@@ -74,7 +74,7 @@ class ClientDocumentsIT {
     for (var strict :
         List.of(
             new ClientDocuments(new AddressRules(List.of()), certificate::context, PATIENT),
-            new ClientDocuments(OWN_SERVER, SSLContexts::createSystemDefault, PATIENT))) {
+            new ClientDocuments(OWN_SERVER, SSLContexts::createDefault, PATIENT))) {
       assertThatThrownBy(() -> strict.load(url, "caller"))
           .hasMessageContaining("cannot be fetched");
     }

@@ -43,6 +43,6 @@ public final class SporeFileRules {
     if (contents.values().stream().mapToLong(it -> it == null ? 0 : it.length).sum() > MAX_BYTES) {
       problems.add("a spore's files have at most %d KiB together".formatted(MAX_BYTES >> 10));
     }
-    return problems;
+    return List.copyOf(problems);
   }
 }

@@ -61,7 +61,7 @@ public final class NightlyBackups {
                   : "warning: %s gets no nightly backup, because the project's quota of storage has no room for it. Once it has: mandala agent set %s %s={}")
               .formatted(part.word(), agent, path));
     }
-    return notes;
+    return List.copyOf(notes);
   }
 
   /** What the agents' volumes leave of a quota. */

@@ -176,7 +176,7 @@ final class SavedEntries {
     var ofDotenv =
         application.files().paths().stream()
             .filter(SavedEntries::isPrivateFile)
-            .sorted(Comparator.comparing(String::length))
+            .sorted(Comparator.comparingInt(String::length))
             .limit(MOST_DOTENV_FILES)
             .flatMap(path -> application.dotenv(path, _ -> {}).values().stream());
     return Stream.concat(ofDotenv, read.ofEnvFiles().stream().map(Map.Entry::getValue))

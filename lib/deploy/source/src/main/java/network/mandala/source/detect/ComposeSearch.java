@@ -55,7 +55,7 @@ public final class ComposeSearch {
         .filter(path -> path.contains("compose") && COMPOSE.matcher(path).matches())
         .filter(path -> !List.of(USUAL).contains(path) && !NOT_FOR_RUNNING.matcher(path).find())
         .sorted(
-            Comparator.comparing((String path) -> path.split("/").length)
+            Comparator.comparingInt((String path) -> path.split("/").length)
                 .thenComparing(path -> !path.contains("prod")))
         .limit(MOST)
         .map(path -> source.resolve(path))
@@ -160,7 +160,7 @@ public final class ComposeSearch {
                     && !COMPOSE.matcher(path).matches()
                     && !NOT_FOR_RUNNING.matcher(path).find()
                     && !path.contains("override"))
-        .sorted(Comparator.comparing(String::length))
+        .sorted(Comparator.comparingInt(String::length))
         .limit(MOST)
         .map(path -> source.resolve(path))
         .toList();

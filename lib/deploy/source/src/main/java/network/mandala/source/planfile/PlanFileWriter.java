@@ -146,7 +146,7 @@ public final class PlanFileWriter {
     }
     var groups =
         entries.stream()
-            .sorted(Comparator.comparing(entry -> rank(entry, depth)))
+            .sorted(Comparator.comparingInt(entry -> rank(entry, depth)))
             .collect(
                 Collectors.groupingBy(
                     entry -> entry.keys().get(depth), LinkedHashMap::new, Collectors.toList()));

@@ -88,7 +88,7 @@ public final class PaymentCheck {
         findings.addAll(new OneNetwork(chain, signed.broadcaster()).check());
       }
     }
-    return findings;
+    return List.copyOf(findings);
   }
 
   private final class OneNetwork {

@@ -30,7 +30,7 @@ final class ReleaseIds {
         .map(AgentRevision::read)
         .filter(recorded -> recorded.content().withoutRotations().id().equals(hash))
         .min(
-            Comparator.comparing(
+            Comparator.comparingInt(
                 recorded ->
                     listed.contains(recorded.id()) ? listed.indexOf(recorded.id()) : listed.size()))
         .map(recorded -> new Target(recorded.id(), recorded.content(), source, buildKey))

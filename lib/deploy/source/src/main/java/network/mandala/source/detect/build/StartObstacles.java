@@ -104,7 +104,7 @@ public final class StartObstacles {
             .toList();
     return all.stream()
         .filter(path -> path.contains("/") && start.contains(path))
-        .max(Comparator.comparing(String::length))
+        .max(Comparator.comparingInt(String::length))
         .map(List::of)
         .orElse(all);
   }
@@ -125,7 +125,7 @@ public final class StartObstacles {
         .filter(path -> name.endsWith(".sh") || isScript(context.text(path).orElse("")))
         .min(
             Comparator.comparing((String path) -> !word.endsWith(path))
-                .thenComparing(String::length));
+                .thenComparingInt(String::length));
   }
 
   private static boolean isScript(String text) {

@@ -87,7 +87,7 @@ public final class InstallGuides {
         .sorted(
             Comparator.comparing((String path) -> !isReadme(path))
                 .thenComparing(path -> !path.contains("install"))
-                .thenComparing(String::length))
+                .thenComparingInt(String::length))
         .map(path -> source.resolve(path))
         .filter(path -> !source.files().isLeftOut(path))
         .limit(MOST_DOCUMENTS)

@@ -24,7 +24,7 @@ public record StandbySecrets(List<Agent> present, List<ArchivedAgent> archived) 
   /** The generated secrets that another agent refers to. None if the agent is new. */
   public Map<String, String> sharedBy(ArchivedAgent agent) {
     if (find(agent).isEmpty()) {
-      return Map.of();
+      return new TreeMap<>();
     }
     var others = new TreeMap<String, JsonNode>();
     present.forEach(
