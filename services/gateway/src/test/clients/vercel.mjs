@@ -10,7 +10,7 @@ const question = { role: 'user', content: 'How is the weather?' };
 for (const ask of [generateText, streamText]) {
   try {
     const first = await ask({ ...settings, messages: [question] });
-    const second = await ask({ ...settings, messages: [question, ...(await first.response).messages, question] });
+    const second = await ask({ ...settings, messages: [question, ...(await first.responseMessages), question] });
     console.log(JSON.stringify(await second.text));
   } catch (error) {
     console.log(JSON.stringify(error.message));

@@ -24,7 +24,7 @@ final class ItemReferences {
 
   /** Whether the client is the Vercel AI SDK, which does so by default. */
   static boolean areSentBy(String userAgent) {
-    return userAgent.contains("ai-sdk/") || userAgent.startsWith("ai/");
+    return userAgent.contains("ai-sdk") || userAgent.startsWith("ai/");
   }
 
   /** The item that holds the output, if any needs it. Function calls always come back whole. */
