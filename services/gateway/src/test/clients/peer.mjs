@@ -1,5 +1,4 @@
 // A router and client of the older inference network, on published packages alone. It reads lines of JSON and answers each with a line.
-import { createInterface } from 'node:readline'
 import { createServer } from 'node:http'
 import { randomUUID } from 'node:crypto'
 import { ed25519 } from '@noble/curves/ed25519.js'
@@ -67,7 +66,17 @@ const operations = {
   heartbeat: () => beats.length > 0 ? beats.shift() : new Promise(resolve => waiting.push(resolve))
 }
 
-for await (const line of createInterface({ input: process.stdin })) {
+// Node.js' own reader also ends a line at U+2028, which JSON may hold.
+async function* lines(input) {
+  let rest = ''
+  for await (const chunk of input.setEncoding('utf8')) {
+    const parts = (rest + chunk).split('\n')
+    rest = parts.pop()
+    yield* parts
+  }
+}
+
+for await (const line of lines(process.stdin)) {
   const { op, ...call } = JSON.parse(line)
   try {
     console.log(JSON.stringify(await operations[op](call)))
