@@ -15,33 +15,39 @@ find_jdk() { # sets JDK to the folder of the first JDK 25
     if is_jdk_25 "$JDK"; then return; fi
   done
   JDK=$CACHE/packages/java/lib/jvm
-  [ -d "$JDK/jmods" ] || get_java
+  [ -d "$JDK/jmods" ] ||
+    get_java "no JDK 25" "Install one (https://adoptium.net/temurin/releases/?version=25, or: sdk install java 25-tem) or set JAVA_HOME to its folder"
 }
 
 find_maven() { # sets MAVEN; JDK is known
-  local version
+  local version older
   MAVEN=$(command -v mvn || true)
   version=$(JAVA_HOME=$JDK "${MAVEN:-false}" --version 2>/dev/null || true)
   if [[ $version =~ Apache\ Maven\ (3\.[1-9][0-9]|[4-9]) ]]; then return; fi
-  MAVEN=$CACHE/packages/apache-maven-$MAVEN_VERSION/bin/mvn
-  [ -x "$MAVEN" ] || get_maven "${MAVEN%/bin/mvn}" || exit 1
+  older=$MAVEN MAVEN=$CACHE/packages/apache-maven-$MAVEN_VERSION/bin/mvn
+  [ ! -x "$MAVEN" ] || return 0
+  if ! [[ $version =~ Apache\ Maven\ 3\.[89] ]]; then
+    get_java "no Maven 3.10 or later" "Install it (https://maven.apache.org/install.html)"
+    older=$CACHE/packages/java/bin/mvn
+  fi
+  get_maven "$older" "${MAVEN%/bin/mvn}" || exit 1
 }
 
-# MVNW_REPOURL names a mirror, as it does for Maven's wrapper.
-get_maven() ( # folder
-  url=${MVNW_REPOURL:-https://repo.maven.apache.org/maven2}/org/apache/maven/apache-maven/$MAVEN_VERSION/apache-maven-$MAVEN_VERSION-bin.tar.gz
-  missing="there is no Maven 3.10 or later here" advice="Install it (https://maven.apache.org/install.html), or name a mirror in MVNW_REPOURL."
-  command -v curl >/dev/null || "$LIB/packages.sh"
-  mkdir -p "$CACHE/packages"; work=$(mktemp -d "$1.XXXXXX"); trap 'rm -rf "$work"' EXIT
-  curl --fail --silent --show-error --location --connect-timeout 20 --max-time 600 --output "$work/archive" "$url" ||
-    die "$missing, and $url cannot be downloaded. $advice"
-  [ "$(sha256sum <"$work/archive")" = "$MAVEN_SHA256  -" ] || die "$missing, and $url has the wrong checksum. $advice"
-  tar -xzf "$work/archive" -C "$work" && { [ -d "$1" ] || mv "$work/${1##*/}" "$1"; }
+# An older Maven downloads it, because that knows the machine's mirrors and proxies.
+get_maven() ( # the older one, folder
+  missing="there is no Maven 3.10 or later here" advice="Install it (https://maven.apache.org/install.html), then run this again."
+  mkdir -p "$CACHE/packages"; work=$(mktemp -d "$2.XXXXXX"); trap 'rm -rf "$work"' EXIT
+  archive=$work/apache-maven-$MAVEN_VERSION-bin.tar.gz
+  (cd "$work" && JAVA_HOME=$JDK "$1" -B -q org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
+    -Dartifact="org.apache.maven:apache-maven:$MAVEN_VERSION:tar.gz:bin" -DoutputDirectory="$work") >"$work/log" 2>&1 ||
+    { cat "$work/log" >&2; die "$missing, and it cannot be downloaded. $advice"; }
+  [ "$(sha256sum <"$archive")" = "$MAVEN_SHA256  -" ] || die "$missing, and its download has the wrong checksum. $advice"
+  tar -xzf "$archive" -C "$work" && { [ -d "$2" ] || mv "$work/${2##*/}" "$2"; }
 )
 
-get_java() {
-  [ "$(uname -s)" = Linux ] ||
-    die "there is no JDK 25 here. Install one (https://adoptium.net/temurin/releases/?version=25, or: sdk install java 25-tem) or set JAVA_HOME to its folder, then run this again."
+# Both are in one set of packages: most machines that lack one of them lack the other too.
+get_java() { # what is missing, what to do where there is no ready-made one
+  [ "$(uname -s)" = Linux ] || die "there is $1 here. $2, then run this again."
   (
     # shellcheck disable=SC2030
     HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -51,8 +57,8 @@ get_java() {
     . "$HERE/jobs.sh"
     mkdir -p "$CACHE/packages"; exec 9>"$CACHE/packages/.java.lock"; flock 9
     if [ ! -d "$CACHE/packages/java/lib/jvm/jmods" ]; then
-      need_free_space "$CACHE" 2 "for a JDK"
-      start_job "getting a JDK" with_progress "getting a JDK, since there is no JDK 25 here" install_java "$CACHE/packages/java"
+      need_free_space "$CACHE" 2 "for a JDK and Maven"
+      start_job "getting a JDK and Maven" with_progress "getting a JDK and Maven, since there is $1 here" install_java "$CACHE/packages/java"
       await_jobs
     fi
   ) || exit 1
