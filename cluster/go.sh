@@ -54,15 +54,16 @@ go_build() { # name, target: the tools that its go.mod names, and our own progra
   rm -rf "$2/source"
 }
 
-compile_static_program() { # name, target, flag of go build...
-  PATH=$(find_go):$PATH
-  GOOS=linux CGO_ENABLED=0 GOTOOLCHAIN=local go build -buildvcs=false -trimpath -ldflags '-s -w' "${@:3}" -o "$2.new/$1" .
+# The first "mandala up" has just compiled Go's library for the cluster's programs, with this cache and these flags.
+compile_static_program() { # name, target
+  go_environment
+  GOOS=linux go build -gcflags "$SHORT_BUILD" -trimpath -ldflags '-s -w' -o "$2.new/$1" .
   mv "$2.new" "$2"
   find "$CACHE/packages" -maxdepth 1 -name "$1-*" -mtime +30 -exec rm -rf {} +
 }
 
 # Prints the path of a program for one of Mandala's images, which is compiled once for each state of its sources.
-provide_static_program() { # folder, title, flag of go build...
+provide_static_program() { # folder, title
   local name=${1##*/} version target
   cd "$1" || exit
   version=$(find . \( -name '*.go' ! -name '*_test.go' -o -name go.mod -o -name build.sh \) -print0 | LC_ALL=C sort -z | xargs -0 cat | sha256sum | cut -c1-12)
@@ -70,7 +71,7 @@ provide_static_program() { # folder, title, flag of go build...
   if [ ! -d "$target" ]; then
     mkdir -p "$CACHE/packages"
     exec 9>"$CACHE/packages/.$name.lock"; flock 9 # Checkouts share this cache.
-    [ -d "$target" ] || with_progress "compiling $2" compile_static_program "$name" "$target" "${@:3}"
+    [ -d "$target" ] || with_progress "compiling $2" compile_static_program "$name" "$target"
   fi
   touch -c "$target" 2>/dev/null || true # What is in use is not removed as old.
   echo "$target/$name"

@@ -8,6 +8,4 @@ for part in lib conda go; do
   . "$HERE/$part.sh"
 done
 
-# The first "mandala up" needs it, and has compiled Go's library for the cluster's programs with this cache and these flags.
-go_environment
-provide_static_program "$SOURCE" "the init of programs" -gcflags "$SHORT_BUILD"
+provide_static_program "$SOURCE" "the init of programs"
