@@ -97,8 +97,10 @@ registry:
     enabled: false
 token:
   clusterIP: 10.43.0.21
-# The built-in Kubernetes offers six cores on a machine with two. So this is a tenth of a core while all tenants are busy.
 operator:
+  # As on a server, second replicas would only cost memory and time. Tests that need them add them.
+  replicas: 1
+  # The built-in Kubernetes offers six cores on a machine with two. So this is a tenth of a core while all tenants are busy.
   resources: {requests: {cpu: 300m}}
 # A developer's disk is shared with other work.
 diskLimits:
@@ -126,6 +128,7 @@ billing:
   interval: 2s
 # Straight through its Service, to which localhost:7777 is forwarded: payments in headers are larger than most proxies like.
 bridge:
+  replicas: 1
   url: http://localhost:7777
   project:
     welcome: everyone

@@ -1,4 +1,8 @@
 # What the test installation has beyond ./mandala up. The payer's key is in OpenNetworkIT.
+operator:
+  replicas: 2
+bridge:
+  replicas: 2
 network:
   enabled: true
   policy:

@@ -14,7 +14,6 @@ enum InstallScope {
       List.of("operator", "builder"),
       List.of("debian:1"),
       Map.of(
-          "operator", Map.of("replicas", 1),
           "activator", Map.of("enabled", false),
           "edge", Map.of("enabled", false),
           "billing", Map.of("prometheus", Map.of("url", "")),
@@ -28,7 +27,7 @@ enum InstallScope {
   CONSOLE(
       Stream.concat(FIRST_AGENT.images.stream(), Stream.of("bridge")).toList(),
       FIRST_AGENT.baseImages,
-      withOneBridge(FIRST_AGENT.values)),
+      withBridge(FIRST_AGENT.values)),
 
   ALL(
       List.of("operator", "builder", "activator", "billing", "bridge", "gateway", "runner"),
@@ -48,9 +47,9 @@ enum InstallScope {
     this.values = values;
   }
 
-  private static Map<String, Object> withOneBridge(Map<String, Object> values) {
+  private static Map<String, Object> withBridge(Map<String, Object> values) {
     var changed = new HashMap<>(values);
-    changed.put("bridge", Map.of("replicas", 1));
+    changed.remove("bridge");
     return Map.copyOf(changed);
   }
 

@@ -20,7 +20,7 @@ class InstallScopeTest {
         .filteredOn(image -> !InstallScope.FIRST_AGENT.images(given).contains(image))
         .containsExactly("bridge");
     assertThat(InstallScope.CONSOLE.chartValues())
-        .containsEntry("bridge", Map.of("replicas", 1))
+        .doesNotContainKey("bridge")
         .containsEntry("gateway", Map.of("enabled", false));
   }
 
