@@ -42,7 +42,7 @@ add_command_line() {
   tr ':' '\n' <"$(cli_folder)/cli.classpath" | grep -v '/mandala-suite-' | xargs -d '\n' cp -t "$stage/lib"
   for jar in "$stage"/lib/mandala-*.jar; do repack_jar "$jar"; done
   install -m 755 "$HERE/launcher.sh" "$stage/mandala"
-  cp "$HERE/java.sh" "$stage/share"
+  cp "$HERE"/{java.sh,optimizing.options} "$stage/share"
   cp --no-dereference "${LAUNCHERS[@]/#/$REPOSITORY/}" "$stage"
   cp "$REPOSITORY/LICENSE" "$stage"
   cp "$man_page" "$stage/share/mandala.1"

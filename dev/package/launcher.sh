@@ -22,11 +22,11 @@ case ${1:-} in version | completion | server) find_cache "$home/lib" "" ;; *) fi
 # Short commands start faster without the optimizing compiler, but only its code uses the processor's AES and SHA instructions.
 case "${1:-} ${2:-}" in
   "demo "* | "model push" | "runner create" | "image push" | "agent push" | "agent exec" | "agent cp" | "agent move" | "agent "??port | "database "??port | "backup "* | "install "* | "spore build" | "spore publish" | "mesh build" | "mesh publish" | "node "*)
-    flags="$flags -XX:CompileThresholdScaling=5" ;; # they start sooner if code that runs only at the start is not compiled
-  *) flags="$flags -XX:TieredStopAtLevel=1" ;;
+    compiler=@$home/share/optimizing.options ;;
+  *) compiler=-XX:TieredStopAtLevel=1 ;;
 esac
 # Reflection otherwise generates classes at each first call, which pays only in a server.
 case ${1:-} in mesh | node) ;; *) flags="$flags -Djdk.reflect.useNativeAccessorOnly=true" ;; esac
 # Where the runtime has no libsecp256k1, each start unpacks it from its jar.
-exec "$java" $flags ${cache:+$CACHE_FLAGS} ${cache:+"-XX:AOTCache=$cache"} -Dfr.acinq.secp256k1.lib.path="$home/runtime/lib" \
+exec "$java" $flags "$compiler" ${cache:+$CACHE_FLAGS} ${cache:+"-XX:AOTCache=$cache"} -Dfr.acinq.secp256k1.lib.path="$home/runtime/lib" \
   -Dmandala.home="$home" -cp "$class_path" network.mandala.cli.Main "$@"

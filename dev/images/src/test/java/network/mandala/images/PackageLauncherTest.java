@@ -71,6 +71,25 @@ class PackageLauncherTest {
   }
 
   @Test
+  void aCommandThatMovesDataIsNotKeptFromTheOptimizingCompilerByItsClassCache() throws Exception {
+    var options = home.toRealPath().resolve("share/optimizing.options");
+    Files.copy(Path.of("../package/optimizing.options"), options);
+
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var arguments = output(home.resolve("mandala").toString(), "model", "push");
+    var flags = output(java, "@" + options, "-XX:+PrintFlagsFinal", "-version");
+
+    assertThat(arguments).contains("@" + options).doesNotContain("TieredStopAtLevel");
+    assertThat(flags).containsPattern("AOTReplayTraining += false +.diagnostic. .command line.");
+  }
+
+  private static String output(String... command) throws IOException {
+    var process = new ProcessBuilder(command).redirectErrorStream(true);
+    process.environment().put("CI", "true"); // It then makes no class cache.
+    return new String(process.start().getInputStream().readAllBytes(), UTF_8);
+  }
+
+  @Test
   void theOwnJarComesFirstSoThatItResolvesNamesBelowLocalhost() throws Exception {
     var classPath = "-cp %1$s/lib/mandala-cli-1.jar:%1$s/lib/* ".formatted(home.toRealPath());
 
