@@ -30,7 +30,7 @@ function runTool(call) {
   if (call.name !== TOOL.name) return 'Error: there is no such tool.';
   try {
     const timeZone = String(JSON.parse(call.arguments).time_zone);
-    return new Date().toLocaleString('en-GB', { timeZone, weekday: 'long', hour: '2-digit', minute: '2-digit' });
+    return new Date().toLocaleString('en-US', { timeZone, weekday: 'long', hour: 'numeric', minute: '2-digit' });
   } catch {
     return 'Error: time_zone must be an IANA name.';
   }
