@@ -50,6 +50,13 @@ public final class JvmFlags {
           "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.01");
 
   /**
+   * For processes under load. What their training ran too seldom to optimize would otherwise wait
+   * 250 times as long for its profile.
+   */
+  private static final List<String> OPTIMIZING_SOON =
+      with(EVERY, "-XX:-AOTReplayTraining", "-XX:ReservedCodeCacheSize=64m");
+
+  /**
    * For processes that wait for others most of the time, where a fast start and little memory
    * count.
    */
@@ -59,8 +66,7 @@ public final class JvmFlags {
    * For the activator, which mostly waits, but passes on every request of a protected agent. A late
    * optimizing compiler would leave the first quarter of a million to slower code.
    */
-  public static final List<String> PROXYING =
-      with(EVERY, "-XX:MaxNewSize=8m", "-XX:ReservedCodeCacheSize=64m");
+  public static final List<String> PROXYING = with(OPTIMIZING_SOON, "-XX:MaxNewSize=8m");
 
   /**
    * For processes that answer thousands of requests in a second. Young objects get half as much
@@ -68,7 +74,7 @@ public final class JvmFlags {
    * installation.
    */
   public static final List<String> SERVING =
-      with(EVERY, "-XX:NewSize=16m", "-XX:MaxNewSize=48m", "-XX:ReservedCodeCacheSize=64m");
+      with(OPTIMIZING_SOON, "-XX:NewSize=16m", "-XX:MaxNewSize=48m");
 
   /**
    * For the operator, which runs thousands of methods too seldom for the optimizing compiler. So

@@ -3,9 +3,7 @@ package network.mandala.images.training;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,19 +117,8 @@ public final class ActivatorTraining implements Training {
     }
   }
 
-  /** Empty if it has not started yet. */
   private static String ask(int port, String headers) {
-    try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket
-          .getOutputStream()
-          .write(
-              ("GET / HTTP/1.1\r\n" + headers + "\r\nConnection: close\r\n\r\n")
-                  .getBytes(StandardCharsets.US_ASCII));
-      socket.setSoTimeout((int) LONGEST.toMillis());
-      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-    } catch (IOException e) {
-      return "";
-    }
+    return Waiting.ask(port, "GET /", headers, "");
   }
 
   @Override

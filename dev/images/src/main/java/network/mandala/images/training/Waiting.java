@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.function.BooleanSupplier;
 final class Waiting {
 
   private static final Duration BETWEEN = Duration.ofMillis(100);
+  private static final Duration LONGEST_ANSWER = Duration.ofMinutes(2);
 
   private Waiting() {}
 
@@ -45,6 +47,24 @@ final class Waiting {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(metric);
     } catch (IOException e) {
       return false;
+    }
+  }
+
+  /**
+   * Returns the whole answer, or nothing if the program has not started yet.
+   *
+   * @param request its method and path
+   */
+  static String ask(int port, String request, String headers, String body) {
+    var text =
+        "%s HTTP/1.1\r\n%s\r\nContent-Length: %d\r\nConnection: close\r\n\r\n%s"
+            .formatted(request, headers, body.length(), body);
+    try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+      socket.setSoTimeout((int) LONGEST_ANSWER.toMillis());
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+    } catch (IOException e) {
+      return "";
     }
   }
 

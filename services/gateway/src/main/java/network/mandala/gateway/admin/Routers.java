@@ -25,24 +25,16 @@ public final class Routers implements Supplier<Access>, AutoCloseable {
   private Routers(JdbiRouterLists stored, Access configured) {
     this.stored = stored;
     this.configured = configured;
-    try {
-      refresh();
-    } catch (LedgerUnavailable e) {
-      if (!e.isLost()) {
-        throw e;
-      }
-    }
-    tasks.every(POLL_INTERVAL, "router-lists", this::refresh);
+    tasks.every(Duration.ZERO, POLL_INTERVAL, "router-lists", this::refresh);
   }
 
-  /**
-   * @throws LedgerUnavailable rather than start without the block list. With a ledger that has lost
-   *     data, {@link #get} throws it instead.
-   */
   public static Routers follow(LedgerDatabase database, Access configured) {
     return new Routers(new JdbiRouterLists(database), configured);
   }
 
+  /**
+   * @throws LedgerUnavailable until the lists have been read once, so that no blocked key gets in
+   */
   @Override
   public Access get() {
     if (known == null) {
