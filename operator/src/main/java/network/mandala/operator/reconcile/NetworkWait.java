@@ -2,6 +2,8 @@ package network.mandala.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -24,7 +26,8 @@ import network.mandala.operator.config.OperatorConfig;
  * The first container of every pod in a project, which runs services/network-wait. A network may
  * enforce a pod's policies only after its start. Until then the pod could reach anything, and its
  * databases would refuse it. {@link Children} adds it to whatever it writes, so no builder of pods
- * can forget it. It also brings the {@link ProgramInit} to a pod that has a volume for it.
+ * can forget it. It also brings the {@link ProgramInit} to a pod that has a volume for it. A build
+ * needs no container for it, because its first step is ours and runs the program itself.
  *
  * <p>A wrapper around the program would start sooner, but a tenant's mounts could replace it, and a
  * shell could be opened beside it. With a webhook, no pod would start while the operator is down.
@@ -41,6 +44,8 @@ public record NetworkWait(String image, boolean awaitsPolicies) {
   public static final int KUBELET_PORT = 10_250;
 
   public static final String PROGRAM = "/opt/mandala/bin/network-wait";
+  private static final String BUILD_STEP = "fetch";
+  private static final String NODE_ADDRESSES = "NODE_ADDRESSES";
   private static final long USER = 65532;
   private static final Set<String> RESOURCES = Set.of("cpu", "memory", "ephemeral-storage");
 
@@ -90,10 +95,36 @@ public record NetworkWait(String image, boolean awaitsPolicies) {
               .addToCommand("-init=" + ProgramInit.PROGRAM)
               .withVolumeMounts(ProgramInit.writableMount())
               .build());
+    } else if (awaitsPolicies && databases.isEmpty() && startsWithBuildStep(containers)) {
+      containers.set(0, awaitingPolicies(containers.getFirst()));
     } else if (awaitsPolicies || !databases.isEmpty()) {
       containers.addFirst(container);
     }
     pod.setInitContainers(containers);
+  }
+
+  private boolean startsWithBuildStep(List<Container> initContainers) {
+    return !initContainers.isEmpty()
+        && BUILD_STEP.equals(initContainers.getFirst().getName())
+        && image.equals(initContainers.getFirst().getImage());
+  }
+
+  private static Container awaitingPolicies(Container buildStep) {
+    return buildStep
+        .edit()
+        .withArgs(BUILD_STEP, "--await-policies")
+        .removeMatchingFromEnv(variable -> NODE_ADDRESSES.equals(variable.getName()))
+        .addToEnv(nodeAddresses())
+        .build();
+  }
+
+  private static EnvVar nodeAddresses() {
+    return new EnvVarBuilder()
+        .withName(NODE_ADDRESSES)
+        .withNewValueFrom()
+        .withNewFieldRef("v1", "status.hostIPs")
+        .endValueFrom()
+        .build();
   }
 
   /**
@@ -148,12 +179,7 @@ public record NetworkWait(String image, boolean awaitsPolicies) {
         .withImagePullPolicy("IfNotPresent")
         .withCommand(PROGRAM, "-policies=" + awaitsPolicies)
         .withArgs(databases)
-        .addNewEnv()
-        .withName("NODE_ADDRESSES")
-        .withNewValueFrom()
-        .withNewFieldRef("v1", "status.hostIPs")
-        .endValueFrom()
-        .endEnv()
+        .withEnv(nodeAddresses())
         // With the program's resources, the pod takes no more of its quota and of its node.
         .withResources(
             ofProgram == null

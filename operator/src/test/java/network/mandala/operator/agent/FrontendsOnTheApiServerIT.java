@@ -123,7 +123,7 @@ class FrontendsOnTheApiServerIT {
                 .getSpec()
                 .getInitContainers())
         .extracting(container -> container.getName())
-        .containsExactly("network", "fetch", "site", "dependencies", "assemble");
+        .containsExactly("fetch", "site", "dependencies", "assemble");
 
     var image = "127.0.0.1:1/fronts/site@sha256:" + "1".repeat(64);
     var site = "127.0.0.1:1/fronts/site/frontend@sha256:" + "2".repeat(64);

@@ -1,9 +1,11 @@
 package network.mandala.operator.reconcile;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -36,6 +38,31 @@ class NetworkWaitTest {
     assertThat(pod(workload).getInitContainers())
         .extracting(Container::getName)
         .containsExactly(names.split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "builder:2, true, fetch, fetch --await-policies, NODE_ADDRESSES",
+    "builder:2, false, fetch, fetch, ''",
+    "other:1, true, network fetch, '', NODE_ADDRESSES"
+  })
+  void onlyOurOwnBuildStepWaitsWithoutAContainerForIt(
+      String image, boolean awaitsPolicies, String names, String args, String variables) {
+    var workload = workload("Job", PROJECT, "shop:1", 0);
+    first(workload).setName("fetch");
+    first(workload).setImage(image);
+    first(workload).setArgs(List.of("fetch"));
+    var wait = new NetworkWait("builder:2", awaitsPolicies);
+
+    wait.prepend(workload);
+    wait.prepend(workload);
+
+    assertThat(pod(workload).getInitContainers())
+        .extracting(Container::getName)
+        .containsExactly(names.split(" "));
+    assertThat(String.join(" ", first(workload).getArgs())).isEqualTo(args);
+    assertThat(first(workload).getEnv().stream().map(EnvVar::getName).collect(joining(" ")))
+        .isEqualTo(variables);
   }
 
   @Test

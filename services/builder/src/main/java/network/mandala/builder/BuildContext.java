@@ -18,7 +18,8 @@ import network.mandala.registry.artifact.Folders;
  * @param trustBundle SSL_CERT_FILE: certificates in PEM that are trusted besides those of the JVM
  * @param imageMirror MANDALA_IMAGE_MIRROR: a prefix for images of Docker Hub and quay.io; may be
  *     empty
- * @param init MANDALA_INIT, default /opt/mandala/bin/init: the program of services/init
+ * @param init MANDALA_INIT, default /opt/mandala/bin/init: the program of services/init, beside
+ *     which that of services/network-wait lies
  */
 record BuildContext(
     Transport transport,

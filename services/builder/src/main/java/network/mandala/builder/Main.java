@@ -58,9 +58,10 @@ public final class Main {
     } catch (IOException | RuntimeException e) {
       var failed = ErrorClassifier.classify(e);
       boolean outage =
-          failed.reason() == Reason.REGISTRY_UNAVAILABLE
-              && RegistryOutage.STEPS.contains(arguments[0])
-              && RegistryOutage.isConfirmed(Settings.of(environment));
+          failed.reason() == Reason.NODE_ERROR
+              || (failed.reason() == Reason.REGISTRY_UNAVAILABLE
+                  && RegistryOutage.STEPS.contains(arguments[0])
+                  && RegistryOutage.isConfirmed(Settings.of(environment)));
       outcome = new Outcome.Failed(failed.reason().word(), failed.getMessage(), outage);
       exitCode = failed.reason().exitCode();
       explain(failed);
@@ -69,7 +70,8 @@ public final class Main {
   }
 
   private Outcome step(String... arguments) throws IOException, InterruptedException {
-    String step = arguments.length == 1 ? arguments[0] : "";
+    boolean awaitsPolicies = List.of(arguments).equals(List.of("fetch", PolicyWait.OPTION));
+    String step = arguments.length == 1 || awaitsPolicies ? arguments[0] : "";
     if (step.equals("git")) {
       return GitStep.of(environment).run(out);
     }
@@ -83,6 +85,9 @@ public final class Main {
     settings.place().clear();
     if (settings.transport() == Transport.TLS) {
       settings.place().trust();
+    }
+    if (awaitsPolicies) {
+      PolicyWait.run(settings.place().init().resolveSibling("network-wait"));
     }
     return switch (step) {
       case "fetch" -> new Fetch(settings, out, started).run();

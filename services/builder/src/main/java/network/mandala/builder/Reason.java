@@ -35,6 +35,8 @@ enum Reason {
   BASE_IMAGE_NOT_FOUND("BaseImageNotFound", ExitCode.TRY_AGAIN),
   /** Time, or the provider: the disk of the node is full. */
   DISK_FULL("DiskFull", ExitCode.TRY_AGAIN),
+  /** The provider: the cluster does not enforce the pod's network policies. */
+  NODE_ERROR("NodeError", ExitCode.TRY_AGAIN),
   /** The authors: a fault of the builder itself, or of how it was started. */
   BUILDER_FAULT("BuilderFault", ExitCode.BUG);
 

@@ -129,10 +129,11 @@ final class BuildRun {
     return this;
   }
 
-  int run(String step) throws IOException {
+  int run(String... arguments) throws IOException {
     output.reset();
     Files.deleteIfExists(terminationLog);
-    return new Main(environment, new PrintStream(output, true, UTF_8), started.get()).run(step);
+    return new Main(environment, new PrintStream(output, true, UTF_8), started.get())
+        .run(arguments);
   }
 
   record Finished(int exitCode, String output) {}

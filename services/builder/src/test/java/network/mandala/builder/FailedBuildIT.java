@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Every build that cannot end well says whose turn it is, in its exit code, and what to do, in its
@@ -56,6 +58,43 @@ class FailedBuildIT {
     build.environment.put("MANDALA_ENTRY", "server.js");
 
     assertFails("fetch", 2, "EntryMissing", "server.js");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          echo not enforced >&2; exit 75 | The node could not start the build: not enforced.
+          kill -9 $$                     | The node could not start the build: the wait for its network was stopped.
+          """)
+  void fetchesNothingAndIsFreeIfTheNetworkPoliciesDoNotHold(String wait, String message)
+      throws IOException {
+    build.pushSource(REGISTRY, program);
+    replaceNetworkWait(wait);
+
+    assertThat(build.run("fetch", "--await-policies")).isEqualTo(75);
+
+    assertThat(build.outcome().path("reason").asText()).isEqualTo("NodeError");
+    assertThat(build.outcome().path("message").asText()).isEqualTo(message);
+    assertThat(build.outcome().path("outage").asBoolean()).isTrue();
+    assertThat(build.output()).doesNotContain("Fetched");
+  }
+
+  @Test
+  void fetchesOnceTheNetworkPoliciesHold() throws IOException {
+    build.pushSource(REGISTRY, program);
+    replaceNetworkWait("test \"$*\" = -policies");
+
+    assertThat(build.run("fetch", "--await-policies")).as(build.output()).isZero();
+
+    assertThat(build.output()).contains("Fetched");
+  }
+
+  private void replaceNetworkWait(String script) throws IOException {
+    var wait = Files.writeString(folder.resolve("network-wait"), "#!/bin/sh\n" + script);
+    assertThat(wait.toFile().setExecutable(true)).isTrue();
+    build.environment.put("MANDALA_INIT", folder.resolve("init").toString());
   }
 
   @Test

@@ -27,8 +27,11 @@ class JourneyIT {
         .isNotEmpty()
         .noneMatch(image -> image.endsWith("-build"));
     assertThat(SHOP.pods("hello-node"))
-        .extracting(pod -> pod.getSpec().getInitContainers().getFirst().getName())
-        .containsOnly("network");
+        .as("each begins with the wait for its network policies")
+        .extracting(pod -> pod.getSpec().getInitContainers().getFirst())
+        .allMatch(
+            first ->
+                first.getName().equals("network") || first.getArgs().contains("--await-policies"));
 
     var probe = "/connect?port=80&host=hello-node." + SHOP.namespace();
     assertThat(get(push(SHOP, Sources.test("prober")), probe)).isEqualTo("open");
