@@ -160,11 +160,13 @@ spec:
               # Loads a gzip file into an empty database. Leaves in $work/programs what must be created again once the tables are in the agent's
               # database, and in $work/warnings what the server says about values that it has changed.
               load_dump() { # file, database
-                checked gzip -dc "$1" | checked rewrite "$2" "$work/programs" | checked loader --show-warnings "$2" |
+                checked gzip -dc "$1" | checked rewrite "$2" "$work/programs" | checked buffer | checked buffer | checked loader --show-warnings "$2" |
                   LC_ALL=C awk '/^Warning \(Code (1101|1264|1265|1266|1286|1366|1406)\)/ && seen[$3 $5]++ < 3' >"$work/warnings"
                 [ ! -s "$work/refusal" ] || fail "$(cat "$work/refusal")"
                 [ ! -e "$failed" ]
               }
+              # The client reads nothing while the server runs a statement of a megabyte. One buffer fills meanwhile, and the other feeds the client.
+              buffer() { dd bs=2M iflag=fullblock status=none; }
               note_warnings() { sed 's/^[^:]*:/note: MySQL has changed something while loading:/' "$work/warnings" >&2; }
 
               # What every server gets from root. MySQL 9.6 has moved MD5() and SHA1() to a component; the handler is for servers that have it
@@ -1016,11 +1018,13 @@ spec:
           # Loads a gzip file into an empty database. Leaves in $work/programs what must be created again once the tables are in the agent's
           # database, and in $work/warnings what the server says about values that it has changed.
           load_dump() { # file, database
-            checked gzip -dc "$1" | checked rewrite "$2" "$work/programs" | checked loader --show-warnings "$2" |
+            checked gzip -dc "$1" | checked rewrite "$2" "$work/programs" | checked buffer | checked buffer | checked loader --show-warnings "$2" |
               LC_ALL=C awk '/^Warning \(Code (1101|1264|1265|1266|1286|1366|1406)\)/ && seen[$3 $5]++ < 3' >"$work/warnings"
             [ ! -s "$work/refusal" ] || fail "$(cat "$work/refusal")"
             [ ! -e "$failed" ]
           }
+          # The client reads nothing while the server runs a statement of a megabyte. One buffer fills meanwhile, and the other feeds the client.
+          buffer() { dd bs=2M iflag=fullblock status=none; }
           note_warnings() { sed 's/^[^:]*:/note: MySQL has changed something while loading:/' "$work/warnings" >&2; }
 
           # What every server gets from root. MySQL 9.6 has moved MD5() and SHA1() to a component; the handler is for servers that have it
@@ -1868,11 +1872,13 @@ spec:
           # Loads a gzip file into an empty database. Leaves in $work/programs what must be created again once the tables are in the agent's
           # database, and in $work/warnings what the server says about values that it has changed.
           load_dump() { # file, database
-            checked gzip -dc "$1" | checked rewrite "$2" "$work/programs" | checked loader --show-warnings "$2" |
+            checked gzip -dc "$1" | checked rewrite "$2" "$work/programs" | checked buffer | checked buffer | checked loader --show-warnings "$2" |
               LC_ALL=C awk '/^Warning \(Code (1101|1264|1265|1266|1286|1366|1406)\)/ && seen[$3 $5]++ < 3' >"$work/warnings"
             [ ! -s "$work/refusal" ] || fail "$(cat "$work/refusal")"
             [ ! -e "$failed" ]
           }
+          # The client reads nothing while the server runs a statement of a megabyte. One buffer fills meanwhile, and the other feeds the client.
+          buffer() { dd bs=2M iflag=fullblock status=none; }
           note_warnings() { sed 's/^[^:]*:/note: MySQL has changed something while loading:/' "$work/warnings" >&2; }
 
           # What every server gets from root. MySQL 9.6 has moved MD5() and SHA1() to a component; the handler is for servers that have it
