@@ -42,6 +42,7 @@ import network.mandala.operator.reconcile.Background;
 import network.mandala.operator.reconcile.Children;
 import network.mandala.operator.reconcile.Controllers;
 import network.mandala.operator.reconcile.DeletionPause;
+import network.mandala.operator.reconcile.EventQueue;
 import network.mandala.operator.reconcile.Events;
 import network.mandala.operator.reconcile.InstalledCrds;
 import network.mandala.operator.reconcile.NetworkWait;
@@ -330,7 +331,7 @@ public final class OperatorProcess implements Running {
   private ControllerContext createContext(
       String identity, StaleResources stale, RegistryGrants grants, RegistryCleaner cleaner)
       throws IOException {
-    var events = new Events(client, clock, identity);
+    var events = new Events(client, clock, identity, lifecycle.closeOnShutdown(new EventQueue()));
     var platform =
         new Platform(
             client,

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,14 +52,17 @@ public final class Events {
   private final KubernetesClient client;
   private final Clock clock;
   private final String instance;
+  private final Executor writer;
 
   /**
    * @param instance the name of this pod
+   * @param writer runs the writes, as {@link EventQueue} does
    */
-  public Events(KubernetesClient client, Clock clock, String instance) {
+  public Events(KubernetesClient client, Clock clock, String instance, Executor writer) {
     this.client = client;
     this.clock = clock;
     this.instance = instance;
+    this.writer = writer;
   }
 
   /**
@@ -67,15 +71,19 @@ public final class Events {
    */
   public void record(HasMetadata about, Type type, String reason, String message) {
     var event = event(about, type, reason, message);
+    writer.execute(() -> write(event));
+  }
+
+  private void write(Event event) {
     try {
       client.resource(event).create();
     } catch (KubernetesClientException e) {
       if (e.getCode() == CONFLICT) {
         countAgain(event);
       } else if (Fault.isNamespaceTerminating(e)) {
-        log.debug("Event {} was not recorded: its namespace is terminating", reason);
+        log.debug("Event {} was not recorded: its namespace is terminating", describe(event));
       } else {
-        log.warn("Event {} was not recorded: {}", reason, e.getMessage());
+        log.warn("Event {} was not recorded: {}", describe(event), e.getMessage());
       }
     }
   }
@@ -96,8 +104,18 @@ public final class Events {
                 return before;
               });
     } catch (KubernetesClientException e) {
-      log.warn("Cannot update the count of event {}: {}", event.getReason(), e.getMessage());
+      log.warn("Cannot update the count of event {}: {}", describe(event), e.getMessage());
     }
+  }
+
+  private static String describe(Event event) {
+    var about = event.getRegarding();
+    return "%s of %s %s in namespace %s"
+        .formatted(
+            event.getReason(),
+            about.getKind(),
+            about.getName(),
+            event.getMetadata().getNamespace());
   }
 
   static String note(String message) {

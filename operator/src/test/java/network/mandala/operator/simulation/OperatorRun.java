@@ -113,7 +113,7 @@ final class OperatorRun implements AutoCloseable {
     var stale = new StaleResources(metrics, clock);
     var projects = new ProjectController(stale, timers);
     var grants = new RegistryGrants(servers.key(), "test", "test", projects.directory(), clock);
-    var events = new Events(client, clock, "test");
+    var events = new Events(client, clock, "test", Runnable::run);
     var platform =
         new Platform(
             client, new Children(client, metrics, NetworkWait.of(config)), events, metrics, clock);

@@ -96,7 +96,7 @@ public final class AgentControllers implements BeforeAllCallback, AfterAllCallba
         new Platform(
             client,
             new Children(client, metrics, NetworkWait.of(config)),
-            new Events(client, clock, "test"),
+            new Events(client, clock, "test", Runnable::run),
             metrics,
             clock);
     var ledger =

@@ -1,0 +1,42 @@
+package network.mandala.operator.reconcile;
+
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Writes Events on one thread beside the reconciles. Nothing depends on an Event, so no rollout
+ * waits for one. When the queue is full, the caller writes its own, which loses none. Thread-safe.
+ */
+public final class EventQueue implements Executor, AutoCloseable {
+  private static final int CAPACITY = 1000;
+  private static final int SECONDS_TO_FINISH = 2;
+
+  private final ThreadPoolExecutor writer =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(CAPACITY),
+          Thread.ofVirtual().name("events").factory(),
+          new ThreadPoolExecutor.CallerRunsPolicy());
+
+  @Override
+  public void execute(Runnable write) {
+    writer.execute(write);
+  }
+
+  /** Gives the waiting Events a moment, and drops the rest. */
+  @Override
+  public void close() {
+    writer.shutdown();
+    try {
+      writer.awaitTermination(SECONDS_TO_FINISH, TimeUnit.SECONDS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    writer.shutdownNow();
+  }
+}
