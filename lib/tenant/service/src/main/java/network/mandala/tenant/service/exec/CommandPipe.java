@@ -8,7 +8,6 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -105,25 +104,5 @@ public record CommandPipe(ProjectApi project, String agent, String pod) {
       }
     }
     throw inputFailure.get();
-  }
-
-  private static final class SessionInput extends OutputStream {
-    private final ExecSession session;
-
-    SessionInput(ExecSession session) {
-      this.session = session;
-    }
-
-    @Override
-    public void write(int value) throws IOException {
-      write(new byte[] {(byte) value});
-    }
-
-    @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
-      if (!session.write(Arrays.copyOfRange(bytes, offset, offset + length), length)) {
-        throw new ClosedChannelException();
-      }
-    }
   }
 }
