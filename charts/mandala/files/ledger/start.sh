@@ -27,8 +27,8 @@ ALTER USER IF EXISTS 'root'@'localhost' ACCOUNT LOCK;
 SQL
 printf '[client]\nhost=127.0.0.1\nuser=%s\npassword=%s\n' "$LEDGER_USER" "$LEDGER_PASSWORD" >/tmp/client.cnf
 
-# glibc would keep freed memory in up to eight arenas for each core of the node.
-export MALLOC_ARENA_MAX=2
+# glibc would keep freed memory in up to eight arenas for each core of the node, and also keep ever larger blocks there.
+export MALLOC_ARENA_MAX=2 MALLOC_MMAP_THRESHOLD_=131072
 
 # A transaction that was answered is on the disk: flush-log-at-trx-commit=1. Without a binary log, a user without further rights may make the
 # triggers that keep the journal append-only.
@@ -36,4 +36,4 @@ exec mysqld --no-defaults --datadir="$data" --tmpdir=/tmp --init-file=/tmp/init.
   --bind-address='*' --port=3306 --mysqlx=OFF --secure-file-priv=NULL --local-infile=OFF --skip-name-resolve --require-secure-transport=ON \
   --disable-log-bin --innodb-flush-log-at-trx-commit=1 --innodb-doublewrite=ON --default-time-zone=+00:00 \
   --performance-schema=OFF --max-connections=100 --innodb-buffer-pool-size="$LEDGER_CACHE_BYTES" \
-  --innodb-log-buffer-size=8M --table-open-cache=600 --table-open-cache-instances=2
+  --innodb-log-buffer-size=2M --table-open-cache=600 --table-open-cache-instances=2
