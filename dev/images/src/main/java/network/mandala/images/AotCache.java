@@ -32,6 +32,7 @@ final class AotCache {
             "--", "sh", "-c", "mount --bind \"$0\" /opt && exec \"$@\"", stage.opt().toString()));
     command.add(Program.JAVA);
     command.addAll(program.jvmFlags());
+    // The ledger's TrainingRun reads it.
     command.add("-Dmandala.training=true");
     command.add("-XX:AOTCacheOutput=" + Program.AOT_CACHE);
     command.addAll(program.classPathAndMain());

@@ -21,6 +21,7 @@ import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 /** The connections to the ledger's MySQL. Thread-safe; each call that uses it has a time limit. */
 public final class LedgerDatabase implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(5);
+  private static final Duration SHORTEST_WAIT = Duration.ofMillis(250);
   private static final Duration ANSWER = Duration.ofSeconds(30);
   private static final int LOCK_SECONDS = 10;
 
@@ -246,7 +247,7 @@ public final class LedgerDatabase implements AutoCloseable {
     config.setMaximumPoolSize(settings.maxConnections());
     config.setMinimumIdle(0);
     config.setInitializationFailTimeout(-1);
-    config.setConnectionTimeout(CONNECT.toMillis());
+    config.setConnectionTimeout((TrainingRun.isActive() ? SHORTEST_WAIT : CONNECT).toMillis());
     config.setValidationTimeout(CONNECT.toMillis());
     config.setIdleTimeout(Duration.ofMinutes(5).toMillis());
     config.setMaxLifetime(Duration.ofMinutes(15).toMillis());

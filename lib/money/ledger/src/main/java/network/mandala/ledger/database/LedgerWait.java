@@ -10,12 +10,6 @@ public final class LedgerWait {
   private static final Logger log = LoggerFactory.getLogger(LedgerWait.class);
   private static final long RETRY_SECONDS = 2;
 
-  /**
-   * An image's class cache is made without a ledger, and must still get the classes that serve.
-   * Only that run sets this system property.
-   */
-  private static final String TRAINING = "mandala.training";
-
   private LedgerWait() {}
 
   /**
@@ -43,7 +37,7 @@ public final class LedgerWait {
           setup.run();
           return true;
         } catch (LedgerUnavailable e) {
-          if (Boolean.getBoolean(TRAINING)) {
+          if (TrainingRun.isActive()) {
             return true;
           }
           log.warn("Waiting for the ledger: {}", e.getMessage());
