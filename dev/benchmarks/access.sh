@@ -81,7 +81,7 @@ printf '%-10s %12s %14s %14s\n' medians requests/s "p50 of one, ms" "p99 of one,
 for name in public members paid; do
   printf '%-10s %12.0f %14.2f %14.2f\n' "$name" "$(median "$name.many" perSecond)" "$(median "$name.one" p50Millis)" "$(median "$name.one" p99Millis)"
 done
-for target in members:70 paid:40; do
+for target in members:70 paid:45; do
   awk -v name="${target%:*}" -v target="${target#*:}" -v rate="$(median "${target%:*}.many" perSecond)" -v public="$(median public.many perSecond)" \
     'BEGIN {printf "%s keeps %.0f%% of the requests a second (target: %d%%)\n", name, 100 * rate / public, target}'
 done

@@ -9,9 +9,9 @@
 # OPERATOR          a command to run in place of the image, such as a full JDK with a profiler
 # PATIENCE          the longest wait without progress (10m)
 #
-# The peer has no releases, finalizers or Events, and compares a hash where the operator compares each field. A change is one write for it, and five
-# for the operator. The table's medians leave out the first creation after the operator's start. Burst and large run without quota admission,
-# priority and fairness, and the controller manager.
+# The peer has no releases, finalizers or Events, and compares a hash where the operator compares each field. A change is one write for it, and four
+# for the operator (docs/reference/reconcile.md). The table's medians leave out the first creation after the operator's start.
+# Burst and large run without quota admission, priority and fairness, and the controller manager.
 # By async-profiler, no function uses more than 3% of the operator's CPU. OkHttp, HTTP/1.1, other executors and huge pages save no more than runs differ.
 set -euo pipefail
 SELF=$(readlink -f "${BASH_SOURCE[0]}")

@@ -45,6 +45,19 @@ class ReconcilePageTest {
       | Action | What it does, and when | If it is rejected |
       |---|---|---|
       %s
+      ## What a change writes
+
+      A changed variable takes two reconciles, one for the spec and one at the end of the rollout. The operator's own writes cause none.
+
+      | Write | What it protects |
+      |---|---|
+      | A Secret | The earlier release keeps its own values, for its pods and for a rollback. |
+      | A ControllerRevision | The release can be run again after the spec has changed. |
+      | The status | No pod belongs to a release that the Agent does not list, whenever the operator stops. |
+      | The Deployment | It starts the rollout. |
+      | The status again | `Ready` speaks of the new release. |
+      | Two Events | Nothing depends on them, so they are written beside the reconcile. |
+
       ## Deleting an agent
 
       The actions are %s.
