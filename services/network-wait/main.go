@@ -1,4 +1,4 @@
-// The first container of every pod in a project. It ends when the pod's network policies are enforced and its databases answer.
+// The first program of every pod in a project. It ends when the pod's network policies are enforced and its databases answer.
 package main
 
 import (

@@ -15,7 +15,7 @@ sealed interface BuildResult {
 
   /**
    * @param reason the builder's reason, usually an AgentReason
-   * @param outage whether the installation's registry then failed a harmless request too
+   * @param outage whether the builder has confirmed that the provider is at fault
    */
   record Failure(String reason, String message, boolean outage) implements BuildResult {}
 

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import network.mandala.operator.reconcile.Eviction;
 import network.mandala.operator.reconcile.Jobs;
-import network.mandala.operator.reconcile.NetworkWait;
 
 /**
  * Decides whether a build attempt failed through the provider's fault, which makes it free. Pure.
@@ -54,7 +53,7 @@ public final class ProviderFault {
     if ("DeadlineExceeded".equals(pod.getStatus().getReason())) {
       return !mayHaveTriedTenantImage(pod)
           && Jobs.containers(pod)
-              .filter(step -> hasStarted(step) && !NetworkWait.CONTAINER.equals(step.getName()))
+              .filter(ProviderFault::hasStarted)
               .allMatch(step -> !isOfTenant(step) && hasSucceeded(step));
     }
     return Jobs.containers(pod)
@@ -81,8 +80,7 @@ public final class ProviderFault {
   }
 
   private static boolean isInStep(Pod pod, ContainerStatus step, ContainerStateTerminated end) {
-    if (NetworkWait.CONTAINER.equals(step.getName())
-        || LOST.contains(String.valueOf(end.getReason()))) {
+    if (LOST.contains(String.valueOf(end.getReason()))) {
       return true;
     }
     if ("StartError".equals(end.getReason())) {

@@ -23,7 +23,7 @@ import java.util.function.BiPredicate;
 import network.mandala.operator.config.OperatorConfig;
 
 /**
- * The first container of every pod in a project, which runs services/network-wait. A network may
+ * The first container of a pod in a project, which runs services/network-wait. A network may
  * enforce a pod's policies only after its start. Until then the pod could reach anything, and its
  * databases would refuse it. {@link Children} adds it to whatever it writes, so no builder of pods
  * can forget it. It also brings the {@link ProgramInit} to a pod that has a volume for it. A build

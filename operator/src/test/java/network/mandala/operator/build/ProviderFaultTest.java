@@ -24,6 +24,7 @@ class ProviderFaultTest {
   private static final Map<String, String> MESSAGES =
       Map.of(
           "outage", "{\"reason\":\"RegistryUnavailable\",\"message\":\"No.\",\"outage\":true}",
+          "noPolicies", "{\"reason\":\"NodeError\",\"message\":\"No.\",\"outage\":true}",
           "refused", "{\"reason\":\"RegistryUnavailable\",\"message\":\"No.\"}",
           "noBase", "{\"reason\":\"BaseImageNotFound\",\"message\":\"No.\"}",
           "diskFull", "{\"reason\":\"DiskFull\",\"message\":\"No.\"}",
@@ -39,9 +40,8 @@ class ProviderFaultTest {
       delimiter = '|',
       textBlock =
           """
-          true  |                   | network:1
-          true  |                   | network:2
-          true  |                   | network fetch:75:outage
+          true  |                   | fetch:75:noPolicies
+          true  |                   | fetch:75:outage
           true  |                   | fetch:75:noBase
           true  |                   | fetch dependencies assemble:75:outage
           true  |                   | fetch dockerfile push:75:outage
@@ -53,7 +53,7 @@ class ProviderFaultTest {
           true  | Evicted:pressure  | fetch:137
           true  | DeadlineExceeded  | fetch:137:ContainerStatusUnknown
           true  | DeadlineExceeded  | fetch dependencies:137:ContainerStatusUnknown
-          true  | DeadlineExceeded  | network:75
+          false | DeadlineExceeded  | fetch:143
           false | DeadlineExceeded  | fetch buildpacks:137:ContainerStatusUnknown
           false |                   | fetch buildpacks:128:StartError
           false |                   | fetch:2

@@ -87,6 +87,7 @@ public final class Main {
       settings.place().trust();
     }
     if (awaitsPolicies) {
+      out.println("Waiting for the pod's network policies");
       PolicyWait.run(settings.place().init().resolveSibling("network-wait"));
     }
     return switch (step) {

@@ -48,7 +48,7 @@ sealed interface Outcome {
   record Unchanged(String commit) implements Outcome {}
 
   /**
-   * @param outage see {@link RegistryOutage}
+   * @param outage whether the provider is at fault, by {@link RegistryOutage} or {@link PolicyWait}
    */
   record Failed(
       String reason, String message, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean outage)
