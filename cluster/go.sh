@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 GO_MINOR=27 # Go 1.27 or later
 GO_DOWNLOAD=go1.27.5
-# These programs mostly wait: they are compiled for a short build, without inlining and without tables for debuggers.
+# These programs mostly wait, or spend their time in the kernel and in ciphers. So they are compiled for a short build, without inlining and without tables for debuggers.
 SHORT_BUILD='all=-l -dwarf=false'
 
 find_go() { # prints the folder of a Go that is new enough
@@ -66,7 +66,7 @@ compile_static_program() { # name, target
 provide_static_program() { # folder, title
   local name=${1##*/} version target
   cd "$1" || exit
-  version=$(find . \( -name '*.go' ! -name '*_test.go' -o -name go.mod -o -name build.sh \) -print0 | LC_ALL=C sort -z | xargs -0 cat | sha256sum | cut -c1-12)
+  version=$(find . \( -name '*.go' ! -name '*_test.go' -o -name go.mod -o -name build.sh \) -print0 | LC_ALL=C sort -z | xargs -0 cat | cat - <(echo "$SHORT_BUILD") | sha256sum | cut -c1-12)
   target=$CACHE/packages/$name-$version
   if [ ! -d "$target" ]; then
     mkdir -p "$CACHE/packages"

@@ -6,4 +6,4 @@ for part in lib conda go; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
-CGO_ENABLED=0 GOTOOLCHAIN=local "$(find_go)/go" -C "$HERE/../services/egress" test -trimpath -vet=off -run '^$' -bench . -benchtime 1x
+CGO_ENABLED=0 GOTOOLCHAIN=local "$(find_go)/go" -C "$HERE/../services/egress" test -gcflags "$SHORT_BUILD" -trimpath -vet=off -run '^$' -bench . -benchtime 1x
