@@ -39,7 +39,8 @@ class DemoIT {
   void anAgentCallsAToolWithAModelOfTheHubAndBothAreCharged() throws IOException {
     var result = new ObjectMapper().readTree(CommandLine.mandalaProcess("demo", "-o", "json").ok());
 
-    assertThat(result.at("/toolCalls/0").asText()).matches("current_time.*Asia/Tokyo.*\\d:\\d\\d");
+    assertThat(result.at("/toolCalls/0").asText())
+        .matches("current_time.*Asia/Tokyo.*\\d:\\d\\d [AP]M");
     assertThat(result.path("answer").asText()).isNotBlank();
     assertThat(result.at("/bill/tokensSatoshis").asLong()).isPositive();
     assertThat(result.at("/bill/hostingSatoshis").asLong()).isPositive();
