@@ -21,7 +21,7 @@ class SessionInputTest {
   @Test
   @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void theCallerFillsItsBufferAgainWhileAWriteIsOnItsWay() throws IOException {
-    var taken = new StringBuffer();
+    var taken = new StringBuilder();
     var mayTake = new CompletableFuture<Boolean>();
     var input =
         new SessionInput(new Session(text -> mayTake.join() && !taken.append(text).isEmpty()));
