@@ -29,5 +29,5 @@ for name; do
   if ! is_server && [ "$(cat "$STATE/complete-$name" 2>/dev/null)" = "$(made_of)" ]; then continue; fi
   with_progress "adding $name to the cluster" add "$name"
   made_of >"$STATE/complete-$name"
-  [ "$name" != metrics-server ] || rm -rf "$CACHE/go" || true # the last program that is compiled, unless another command compiles one now
+  [ "$name" != metrics-server ] || rm -rf "$CACHE/go" || true # It is the last program to compile. Another command that compiles now may fail, and works when repeated.
 done

@@ -11,9 +11,9 @@ import network.mandala.images.training.Training;
 
 /**
  * The cache of loaded and linked classes, and of what the compiler learnt about them (JEP 483, 514,
- * 515), from a training run. Some {@link JvmFlags} ignore the latter. It halves the time to start.
- * Without it everything works, later. Unlike a native image, it needs no lists for reflection. It
- * is not reproducible, so an image's tag is the hash of its inputs.
+ * 515), from a training run. Some {@link JvmFlags} ignore the latter. The cache halves the time to
+ * start. Without it everything works, later. Unlike a native image, it needs no lists for
+ * reflection. It is not reproducible, so an image's tag is the hash of its inputs.
  */
 final class AotCache {
 
