@@ -80,8 +80,7 @@ class AgentCrashesIT {
     tenant.apply("change", "{source: {image: a}, env: {A: a}, scaling: {min: 2, max: 2}}");
     operate(Writes.unlimited(), () -> isServed("change"));
 
-    // Secret, revision, status, event, Deployment, number of pods, status, event: one after
-    // another.
+    // Secret, revision, status, Deployment, number of pods and status, with two Events between.
     for (int most = 0; most <= 10; most++) {
       tenant.apply(
           "change",
