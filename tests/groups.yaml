@@ -502,7 +502,7 @@ groups:
     about: The local cluster's images of each language
     minutes: 9
     sources: [cluster/languages, cluster/packages, cluster/language-images.sh, cluster/language-layers.sh, operator/src/main/resources/network/mandala/operator/build]
-    script: tests/cluster/test-language-images.sh node-22 python-3.12 go-1.26 rust-1.94 ruby-3.4 ruby-4.0 java-21 php-8.5 dotnet-10
+    script: tests/cluster/test-language-images.sh node-22 python-3.12 python-3.15 go-1.26 rust-1.94 ruby-3.4 ruby-4.0 java-21 php-8.5 dotnet-10
 
   - name: stock-kernel
     about: Policies, charges, limits, a volume, Dockerfiles and mesh on an emulated Debian 13 with cgroup v2 and AppArmor

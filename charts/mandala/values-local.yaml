@@ -24,6 +24,7 @@ images:
     python-3.12: 10.43.0.20:5000/mandala/python:3.12
     python-3.13: 10.43.0.20:5000/mandala/python:3.13
     python-3.14: 10.43.0.20:5000/mandala/python:3.14
+    python-3.15: 10.43.0.20:5000/mandala/python:3.15
     go-1.26: 10.43.0.20:5000/mandala/go:1.26
     rust-1.94: 10.43.0.20:5000/mandala/rust:1.94
     ruby-3.2: 10.43.0.20:5000/mandala/ruby:3.2
@@ -48,6 +49,7 @@ images:
     python-3.12: 10.43.0.20:5000/mandala/python:3.12-build
     python-3.13: 10.43.0.20:5000/mandala/python:3.13-build
     python-3.14: 10.43.0.20:5000/mandala/python:3.14-build
+    python-3.15: 10.43.0.20:5000/mandala/python:3.15-build
     go-1.26: 10.43.0.20:5000/mandala/go:1.26-build
     rust-1.94: 10.43.0.20:5000/mandala/rust:1.94-build
     ruby-3.2: 10.43.0.20:5000/mandala/ruby:3.2-build

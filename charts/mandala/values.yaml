@@ -60,9 +60,11 @@ images:
     python-3.12: docker.io/library/python:3.12-slim
     python-3.13: docker.io/library/python:3.13-slim
     python-3.14: docker.io/library/python:3.14-slim
+    python-3.15: docker.io/library/python:3.15-slim
     go-1.26: docker.io/library/debian:trixie-slim
     rust-1.94: docker.io/library/debian:trixie-slim
     rust-1.98: docker.io/library/debian:trixie-slim
+    rust-1.100: docker.io/library/debian:trixie-slim
     ruby-3.2: docker.io/library/ruby:3.2-slim
     ruby-3.3: docker.io/library/ruby:3.3-slim
     ruby-3.4: docker.io/library/ruby:3.4-slim
@@ -86,9 +88,11 @@ images:
     python-3.12: docker.io/library/python:3.12
     python-3.13: docker.io/library/python:3.13
     python-3.14: docker.io/library/python:3.14
+    python-3.15: docker.io/library/python:3.15
     go-1.26: docker.io/library/golang:1.26
     rust-1.94: docker.io/library/rust:1.94
     rust-1.98: docker.io/library/rust:1.98
+    rust-1.100: docker.io/library/rust:1.100
     ruby-3.2: docker.io/library/ruby:3.2
     ruby-3.3: docker.io/library/ruby:3.3
     ruby-3.4: docker.io/library/ruby:3.4

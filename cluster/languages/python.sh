@@ -1,7 +1,7 @@
 # Python, with pip and venv. Sourced by languages.sh and packages/lock.sh, not run.
 # shellcheck shell=bash
 TITLE=Python
-VERSIONS=(3.9 3.10 3.11 3.12 3.13 3.14)
+VERSIONS=(3.9 3.10 3.11 3.12 3.13 3.14 3.15)
 SPECS=(python pip)
 PROGRAMS=(python python3 pip pip3)
 BUILD_TOOL=uv # else each new project downloads it

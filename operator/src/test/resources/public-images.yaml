@@ -92,7 +92,7 @@
   lacks: [/usr/bin/cmake]
   unlike: It lacks Yarn and Corepack, and has fewer headers.
 
-- images: ["python:3.9-slim", "python:3.10-slim", "python:3.11-slim", "python:3.12-slim", "python:3.13-slim", "python:3.14-slim"]
+- images: ["python:3.9-slim", "python:3.10-slim", "python:3.11-slim", "python:3.12-slim", "python:3.13-slim", "python:3.14-slim", "python:3.15-slim"]
   sources: [docker-library/python 3.12/slim-trixie/Dockerfile]
   standIn: language-python-3.12
   variables: {LANG: C.UTF-8}
@@ -101,7 +101,7 @@
   lacks: [/usr/bin/gcc]
   unlike: An Agent without a version gets mandala/python:1 instead, which knows our user.
 
-- images: ["python:3.9", "python:3.10", "python:3.11", "python:3.12", "python:3.13", "python:3.14"]
+- images: ["python:3.9", "python:3.10", "python:3.11", "python:3.12", "python:3.13", "python:3.14", "python:3.15"]
   sources: [docker-library/python 3.12/trixie/Dockerfile, docker-library/buildpack-deps debian/trixie/Dockerfile]
   standIn: language-python-3.12-build
   variables: {LANG: C.UTF-8}
@@ -124,14 +124,14 @@
   has: [/usr/bin/gcc, /usr/bin/git]
   unlike: It has headers of libraries that the public image lacks, and does not start in /go.
 
-- images: ["rust:1.94", "rust:1.98"]
+- images: ["rust:1.94", "rust:1.98", "rust:1.100"]
   sources: [rust-lang/docker-rust stable/trixie/Dockerfile]
   standIn: language-rust-1.94-build
   variables: {CARGO_HOME: /usr/local/cargo}
   entrypoint: false
   has: [/usr/bin/gcc]
   lacks: [/usr/bin/cmake]
-  unlike: It lacks rustup, and there is none for 1.98.
+  unlike: It lacks rustup, and there is none after 1.94.
 
 - images: ["ruby:3.2-slim", "ruby:3.2", "ruby:3.3-slim", "ruby:3.3", "ruby:3.4-slim", "ruby:3.4", "ruby:4.0-slim", "ruby:4.0"]
   sources: [docker-library/ruby 4.0/slim-trixie/Dockerfile]

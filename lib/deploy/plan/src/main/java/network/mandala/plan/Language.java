@@ -10,10 +10,10 @@ public enum Language {
   /** Also of Bun and Deno, which are packages of npm. */
   NODE("Node.js", "22", "18", "20", "22", "24", "25", "26"),
   /** The usual version is not the newest: most older packages are ready-made for it. */
-  PYTHON("Python", "3.12", "3.9", "3.10", "3.11", "3.12", "3.13", "3.14"),
+  PYTHON("Python", "3.12", "3.9", "3.10", "3.11", "3.12", "3.13", "3.14", "3.15"),
   /** Go fetches the version that go.mod names by itself. */
   GO("Go", "1.26", "1.26"),
-  RUST("Rust", "1.94", "1.94", "1.98"),
+  RUST("Rust", "1.94", "1.94", "1.98", "1.100"),
   RUBY("Ruby", "3.4", "3.2", "3.3", "3.4", "4.0"),
   JAVA("Java", "21", "17", "21", "25"),
   PHP("PHP", "8.5", "8.5"),

@@ -26,7 +26,7 @@ record LanguageImages(String base, String tools) {
    * An Agent without a version gets the newest. These came after such Agents were deployed, and an
    * upgrade must not change their language.
    */
-  private static final Set<String> ONLY_ON_REQUEST = Set.of("ruby-4.0", "rust-1.98");
+  private static final Set<String> ONLY_ON_REQUEST = Set.of("ruby-4.0", "rust-1.98", "rust-1.100");
 
   /** Empty: the provider has none. */
   static Optional<LanguageImages> of(AgentSpec spec, Images images) {

@@ -39,6 +39,7 @@ class LanguageImagesTest {
     "ruby,4.0, ruby-3.3 ruby-3.4 ruby-4.0, ruby-4.0",
     "ruby,,    ruby-4.0,                   ruby-4.0",
     "rust,,    rust-1.94 rust-1.98,        rust-1.94",
+    "rust,,    rust-1.94 rust-1.100,       rust-1.94",
     "java,,    java-21 java-25,            java-25"
   })
   void anAgentWithoutAVersionKeepsItsOwnWhenTheChartGetsANewer(

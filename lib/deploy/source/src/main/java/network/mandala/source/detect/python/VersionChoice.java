@@ -106,11 +106,13 @@ record VersionChoice(Found<String> version, List<String> notes) {
     if (range.allows(usual)) {
       return new VersionChoice(new Found<>(usual, wanted.from()), List.of());
     }
-    return Language.PYTHON.versions().reversed().stream()
+    var versions = Language.PYTHON.versions();
+    // Packages get their builds for the latest version late, so it is the last choice.
+    return Stream.concat(versions.reversed().stream().skip(1), Stream.of(versions.getLast()))
         .filter(range::allows)
         .findFirst()
         .map(version -> new VersionChoice(new Found<>(version, wanted.from()), List.of()))
-        .orElseGet(() -> instead(wanted, Language.PYTHON.versions().getFirst()));
+        .orElseGet(() -> instead(wanted, versions.getFirst()));
   }
 
   /** Empty: it names no version, such as {@code latest} or the name of an environment. */

@@ -24,6 +24,7 @@ class VersionChoiceTest {
           .python-version | 3.12                                         | 3.12
           .python-version | cpython-3.12.1-linux-x86_64-gnu              | 3.12
           .python-version | 3.14t                                        | 3.14
+          .python-version | 3.15                                         | 3.15
           .python-version | my-environment                               | 3.12
           .python-version | 3                                            | 3.12
           runtime.txt     | python-3.11.x                                | 3.11
@@ -39,6 +40,7 @@ class VersionChoiceTest {
           pyproject.toml  | project.requires-python = ">=3.10,<3.13"     | 3.12
           pyproject.toml  | project.requires-python = "<3.12.4"          | 3.11
           pyproject.toml  | project.requires-python = ">=3.14"           | 3.14
+          pyproject.toml  | project.requires-python = ">=3.15"           | 3.15
           pyproject.toml  | project.requires-python = "==3.11.*"         | 3.11
           pyproject.toml  | project.requires-python = "~=3.11"           | 3.12
           pyproject.toml  | project.requires-python = "~=3.11.2"         | 3.11
