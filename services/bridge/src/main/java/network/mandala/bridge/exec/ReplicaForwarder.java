@@ -118,7 +118,7 @@ public final class ReplicaForwarder implements AutoCloseable {
             .header("content-type", "application/json")
             .POST(BodyPublishers.ofByteArray(body));
     try {
-      var reply = send(request, BodyHandlers.ofByteArray());
+      var reply = send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_ERROR_BYTES));
       return new Reply(
           reply.statusCode(),
           Map.of(

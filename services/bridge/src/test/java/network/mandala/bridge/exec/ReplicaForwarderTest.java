@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Clock;
+import network.mandala.bridge.session.SessionKeys;
+import network.mandala.bridge.session.SignedTokens;
 import org.junit.jupiter.api.Test;
 
 class ReplicaForwarderTest {
@@ -25,11 +27,17 @@ class ReplicaForwarderTest {
         });
     stranger.start();
 
-    try (var forwarder = new ReplicaForwarder(null, Clock.systemUTC(), 0)) {
-      var reply = forwarder.get("127.0.0.1:" + stranger.getAddress().getPort(), "/").orElseThrow();
+    var tokens = new SignedTokens(SessionKeys.parse("ab".repeat(32)));
+    var replica = "127.0.0.1:" + stranger.getAddress().getPort();
+
+    try (var forwarder = new ReplicaForwarder(tokens, Clock.systemUTC(), 0)) {
+      var reply = forwarder.get(replica, "/").orElseThrow();
+      var replyToInput = forwarder.input(new CommandId("id", replica, "owner"), "/", new byte[0]);
 
       assertThat(reply.body().length).isLessThan(page.length);
       assertThat(reply.headers()).isEmpty();
+      assertThat(replyToInput.body().length).isLessThan(page.length);
+      assertThat(replyToInput.headers()).doesNotContainValue("text/html");
     } finally {
       stranger.stop(0);
     }
