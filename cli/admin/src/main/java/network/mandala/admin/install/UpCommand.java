@@ -37,7 +37,7 @@ public final class UpCommand implements Runnable {
   @Option(
       names = {"-f", "--values"},
       paramLabel = "FILE",
-      description = "Additional chart values; may be repeated.")
+      description = "Chart values, in place of those of an earlier run; may be repeated.")
   private List<Path> valueFiles = List.of();
 
   @Option(
@@ -128,6 +128,8 @@ public final class UpCommand implements Runnable {
     var completion = new BackgroundInstall(checkout);
     if (installation.isInstalled(cluster)) {
       if (!completion.covers(values)) {
+        console.progress(
+            "values that only an earlier 'up' gave return to their defaults: give them again to keep them");
         installation.install(cluster, values);
         demo.serveModel(cluster);
       }
