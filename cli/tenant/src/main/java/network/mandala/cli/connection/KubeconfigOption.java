@@ -92,6 +92,16 @@ public final class KubeconfigOption {
     return Kubeconfig.variable(System.getenv()).stream().anyMatch(Files::isReadable);
   }
 
+  /** Whether a command without options goes to a cluster, although its user has logged in. */
+  public static boolean comesBeforeLogin(Map<String, String> environment) {
+    return withoutOptions(environment).stream().anyMatch(Files::isReadable);
+  }
+
+  private static List<Path> withoutOptions(Map<String, String> environment) {
+    var variable = Kubeconfig.variable(environment);
+    return variable.isEmpty() ? List.of(local(environment)) : variable;
+  }
+
   boolean isNamed() {
     return file != null || context != null;
   }
@@ -109,8 +119,9 @@ public final class KubeconfigOption {
       return Optional.of(
           read(variable.isEmpty() ? List.of(Kubeconfig.standardFile(environment)) : variable));
     }
-    var files = variable.isEmpty() ? List.of(local(environment)) : variable;
-    return files.stream().anyMatch(Files::isReadable) ? Optional.of(read(files)) : Optional.empty();
+    return comesBeforeLogin(environment)
+        ? Optional.of(read(withoutOptions(environment)))
+        : Optional.empty();
   }
 
   /** What kubectl takes when nothing is named; not where KUBECONFIG names something else. */

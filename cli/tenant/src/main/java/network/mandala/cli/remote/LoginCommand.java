@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
+import network.mandala.cli.connection.KubeconfigOption;
 import network.mandala.cli.remote.Logins.Login;
 import network.mandala.identity.PublicKey;
 import network.mandala.tenant.client.BridgeClient;
@@ -47,8 +48,10 @@ public final class LoginCommand implements Runnable {
   public void run() {
     var console = output.console();
     var done = login(BridgeUrl.parse(url), keyFile, trustNewNode, Logins.ofThisPerson());
-    if (done.made) {
-      console.progress(madeKey(done.keyFile));
+    console.progress(done.made ? madeKey(done.keyFile) : "using the key in " + done.keyFile);
+    if (KubeconfigOption.comesBeforeLogin(System.getenv())) {
+      console.progress(
+          "commands go to KUBECONFIG or the local cluster, unless you add --remote " + done.url);
     }
     console.answer(() -> "%s knows you as %s".formatted(done.url, done.identityKey), done);
   }

@@ -88,6 +88,16 @@ class ConsoleCommandIT {
   }
 
   @Test
+  void aLoginNamesItsKeyAndTheClusterThatComesBeforeIt() throws IOException {
+    try (var tenant = cli("returning")) {
+      tenant.run("login --remote " + bridge.url()).ok();
+
+      assertThat(tenant.run("login --remote " + bridge.url()).err())
+          .contains(tenant.config().resolve("key").toString(), "add --remote " + bridge.url());
+    }
+  }
+
+  @Test
   void aClusterWithoutABridgeSaysWhereToLook() throws IOException {
     try (var provider = cli("early")) {
       assertThat(provider.run("console").failed()).contains("no bridge", "mandala status");
