@@ -300,7 +300,7 @@ class LedgerCommandsIT {
     assertThat(ledger("audit", "--full").ok()).contains("the ledger is consistent");
     var text = ledger("statement", "grace", "--month", "2025-02").ok();
     assertThat(text)
-        .containsPattern("grace +test +500 +0 +30 +470 +30")
+        .containsPattern("grace +test +500 +0 +30 +470 +30 +=1\\+1")
         .containsPattern("cpu +0\\.002500 +core-hour +30\\.000");
     assertThat(json("statement", "--month", "2025-02").get("closingSatoshis").asLong())
         .isEqualTo(470);

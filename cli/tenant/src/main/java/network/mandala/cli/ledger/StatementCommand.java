@@ -61,7 +61,8 @@ final class StatementCommand implements Runnable {
 
   private void write() {
     if (project == null) {
-      throw new Failure("name a project: --file writes the statement of one project");
+      throw new Failure(
+          "name a project: --file writes the statement of one project, and -o csv prints that of all");
     }
     var format =
         Stream.of(StatementFormat.values())

@@ -89,7 +89,8 @@ final class StatementText {
 
   private static String projects(StatementView view) {
     var table =
-        new Table("PROJECT", "NETWORK", "OPENING", "ADDED", "REMOVED", "CLOSING", "CHARGED");
+        new Table(
+            "PROJECT", "NETWORK", "OPENING", "ADDED", "REMOVED", "CLOSING", "CHARGED", "CALLED");
     for (var one : view.projects()) {
       table.row(
           one.project(),
@@ -98,7 +99,8 @@ final class StatementText {
           text(one.addedSatoshis()),
           text(one.removedSatoshis()),
           text(one.closingSatoshis()),
-          text(one.chargedSatoshis()));
+          text(one.chargedSatoshis()),
+          PlainText.line(one.displayName()));
     }
     if (view.projects().size() != 1) {
       table.row(
@@ -108,7 +110,8 @@ final class StatementText {
           text(view.addedSatoshis()),
           text(view.removedSatoshis()),
           text(view.closingSatoshis()),
-          text(view.chargedSatoshis()));
+          text(view.chargedSatoshis()),
+          null);
     }
     return table.toString();
   }
