@@ -204,7 +204,7 @@ class OpenAiClientIT {
       assertThat(refused.path("requests").asInt()).isEqualTo(1);
     }
     assertThat(spent.path("message").asText())
-        .contains("the budget of this key, 20 satoshis", "a higher --budget");
+        .contains("the budget of this key, 20 satoshis", "a higher --budget", "output tokens");
     assertThat(ask("chat", HELLO).path("message").asText()).contains("top it up");
   }
 

@@ -63,7 +63,9 @@ public final class PaidCalls {
               ? e.getMessage()
               : "the project %s needs %s more: top it up".formatted(key.project(), e.missing()));
     } catch (BudgetSpent e) {
-      throw unpaid(e.getMessage());
+      throw unpaid(
+          "%s. The budget must cover the call's highest possible cost, %d satoshis, which a limit on its output tokens lowers"
+              .formatted(e.getMessage(), Math.ceilDiv(max(bounds, model), 1000)));
     }
   }
 
