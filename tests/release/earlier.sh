@@ -18,6 +18,8 @@ is_at_least() { git -C "$CHECKOUT" merge-base --is-ancestor "$1" "$EARLIER"; } #
 has_format_3() { is_at_least aafff766; }
 # Plan files, applications' versions, OAuth grants, reservations and invitations came with 0.1.0.
 has_format_4() { is_at_least d252304c; }
+# Notices and models that sleep came with 0.2.0.
+has_format_5() { ! git -C "$CHECKOUT" merge-base --is-ancestor "$EARLIER" d252304c; }
 
 PAYER_KEY=$(openssl rand -hex 32)
 find_npm
@@ -70,8 +72,10 @@ install_earlier_release() {
 }
 
 serve_model() {
+  local sleep=()
+  ! has_format_5 || sleep=(--sleep-after 7d)
   "$CHECKOUT/mandala" node test-model tiny.gguf && mandala project create models &&
-    mandala runner create tiny --project models --model-id tiny --model tiny.gguf --cpu 100m --memory 512Mi --price-in 100 --price-out 500
+    mandala runner create tiny --project models --model-id tiny --model tiny.gguf --cpu 100m --memory 512Mi --price-in 100 --price-out 500 "${sleep[@]}"
 }
 
 # Prints the answer to a request signed by the published SDK, whose wallet pays what it is asked for.
@@ -89,6 +93,13 @@ create_payer() {
   mkdir clients && cp "$CHECKOUT"/services/bridge/src/test/clients/{*.mjs,package*.json} clients && npm ci --prefix clients --ignore-scripts &&
     signed_post /api/v1/register '{"email": "payer@example.com"}' &&
     signed_post /api/v1/project/create '{"name": "payer", "network": "testnet"}' | jq -er .projectId >payer.project && eventually pay 1234
+}
+
+has_a_notice() { mandala project notices kept | grep -F "Agent failing"; }
+
+get_a_notice() {
+  mkdir failing && echo "process.exit(1)" >failing/index.js && mandala agent push failing --project kept --name failing --schedule "* * * * *" &&
+    eventually has_a_notice && mandala agent delete failing --project kept
 }
 
 run_earlier_release() {
@@ -114,4 +125,5 @@ run_earlier_release() {
     require "and earns from calls that come at once" charges_reserved_calls
     require "and pushes an application with a plan file" create_application
   fi
+  ! has_format_5 || require "and gets a notice of a failed run" get_a_notice
 }
