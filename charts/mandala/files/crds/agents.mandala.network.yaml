@@ -182,7 +182,7 @@ spec:
                       description: "Language version, such as 3.12. Unset: the provider's default."
                       maxLength: 5
                       minLength: 1
-                      pattern: "^[0-9]{1,2}([.][0-9]{1,2})?$"
+                      pattern: "^[0-9]{1,2}([.][0-9]{1,2})?$|^[0-9][.][0-9]{3}$"
                       type: string
                     target:
                       description: "Stage of the Dockerfile. Unset: the last."

@@ -2,6 +2,8 @@
   spec: {source: {image: "ghcr.io/example/app:1.2"}}
 - case: an artifact and its runtime are enough
   spec: {source: {artifact: "demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"}, runtime: node}
+- case: a version of Rust with three digits
+  spec: {source: {artifact: "demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"}, runtime: rust, build: {runtimeVersion: "1.100"}}
 - case: everything that an agent can have
   spec:
     source: {artifact: "registry.example.org:5000/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"}

@@ -31,7 +31,7 @@ public record AgentBuild(
                 + " read-only token.")
         SecretKey npmrc,
     @JsonPropertyDescription("Like npmrc, but a pip.conf for runtime python.") SecretKey pipConf,
-    @Pattern("^[0-9]{1,2}([.][0-9]{1,2})?$")
+    @Pattern("^[0-9]{1,2}([.][0-9]{1,2})?$|^[0-9][.][0-9]{3}$")
         @Size(min = 1, max = 5)
         @JsonPropertyDescription("Language version, such as 3.12. Unset: the provider's default.")
         String runtimeVersion,

@@ -71,12 +71,13 @@ class CompatibilityTest {
   void letsASchemaGrow() throws IOException {
     var before =
         (ObjectNode)
-            Crds.YAML.readTree("{properties: {a: {type: string, maxLength: 5, enum: [x]}}}");
+            Crds.YAML.readTree(
+                "{properties: {a: {type: string, maxLength: 5, enum: [x], pattern: x}}}");
     var after =
         (ObjectNode)
             Crds.YAML.readTree(
                 "{required: [b], properties: {a: {type: string, maxLength: 6, enum: [x, y],"
-                    + " description: new}, b: {type: integer, default: 1}}}");
+                    + " pattern: x|y, description: new}, b: {type: integer, default: 1}}}");
 
     assertThat(Compatibility.breaks(before, after)).isEmpty();
   }

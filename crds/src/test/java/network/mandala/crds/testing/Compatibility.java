@@ -91,8 +91,11 @@ public final class Compatibility {
     }
   }
 
+  /** A pattern may gain alternatives at its end. */
   private void pattern(String path, JsonNode before, JsonNode after) {
-    if (after.has("pattern") && !after.get("pattern").equals(before.path("pattern"))) {
+    if (after.has("pattern")
+        && !(after.get("pattern").asText() + "|")
+            .startsWith(before.path("pattern").asText() + "|")) {
       breaks.add("%s: values must match %s now".formatted(path, after.get("pattern")));
     }
   }

@@ -136,7 +136,7 @@ final class ServiceReader {
     }
     path(agent, "entry").ifPresent(entry -> build.put("entry", entry));
     agent
-        .text("runtimeVersion", "[0-9]{1,2}([.][0-9]{1,2})?", 5, "a version such as 22 or 3.12")
+        .text("runtimeVersion", "[0-9]{1,2}([.][0-9]{1,3})?", 5, "a version such as 22 or 3.12")
         .ifPresent(version -> build.put("runtimeVersion", version));
     command(agent, "build").ifPresent(command -> build.put("command", command));
     boolean buildpacks = runtime.equals(BUILDPACKS) || agent.has("builder");
