@@ -81,6 +81,9 @@ public final class UpCommand implements Runnable {
     var console = output.console();
     var installation = new Installation(checkout, console);
     var cluster = installation.cluster(this.cluster.select(checkout));
+    if (!completes && cluster.facts().importsImages() && installation.isInstalled(cluster)) {
+      console.progress("if an earlier 'up' had values, give them again, or they may be dropped");
+    }
     if (completes) {
       console.progress(BackgroundInstall.Stage.CONSOLE.line());
       var images = installation.buildImages(InstallScope.CONSOLE, values);
@@ -128,8 +131,6 @@ public final class UpCommand implements Runnable {
     var completion = new BackgroundInstall(checkout);
     if (installation.isInstalled(cluster)) {
       if (!completion.covers(values)) {
-        console.progress(
-            "values that only an earlier 'up' gave return to their defaults: give them again to keep them");
         installation.install(cluster, values);
         demo.serveModel(cluster);
       }
