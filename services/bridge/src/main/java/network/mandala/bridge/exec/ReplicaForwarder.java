@@ -120,11 +120,7 @@ public final class ReplicaForwarder implements AutoCloseable {
     try {
       var reply = send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_ERROR_BYTES));
       return new Reply(
-          reply.statusCode(),
-          Map.of(
-              "content-type",
-              reply.headers().firstValue("content-type").orElse("application/json")),
-          reply.body());
+          reply.statusCode(), Map.of("content-type", "application/json"), reply.body());
     } catch (IOException e) {
       log.warn("another replica does not answer: {}", e.toString());
       return Reply.error(NOT_FOUND, "The command ended because the replica that ran it stopped");

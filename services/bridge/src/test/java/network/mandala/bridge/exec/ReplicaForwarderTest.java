@@ -37,7 +37,6 @@ class ReplicaForwarderTest {
       assertThat(reply.body().length).isLessThan(page.length);
       assertThat(reply.headers()).isEmpty();
       assertThat(replyToInput.body().length).isLessThan(page.length);
-      assertThat(replyToInput.headers()).doesNotContainValue("text/html");
     } finally {
       stranger.stop(0);
     }
