@@ -176,7 +176,7 @@ groups:
     script: services/console/test.sh
     cluster: installed
     images: ["redis:8"]
-    reads: [services/console/tests/**, docs/README.md, "docs/concepts.*", docs/tenants/console.md, docs/reference/credentials.md]
+    reads: [services/console/tests/**, docs/README.md, "docs/concepts.*", docs/tenants/console.md, docs/tenants/databases.md, docs/providers/backup.md, docs/reference/credentials.md]
 
   - name: assistants
     about: The published MCP clients sign in through Chromium; MCP's conformance suite
