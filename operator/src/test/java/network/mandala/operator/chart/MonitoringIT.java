@@ -70,10 +70,17 @@ class MonitoringIT {
           .containsExactly(pod.at("/metadata/annotations/prometheus.io~1port").asText());
       assertThat(Helm.named(objects, "NetworkPolicy", name).at("/spec/ingress"))
           .filteredOn(rule -> rule.findValues("port").contains(port))
+          // The bridge also reads the list of providers at the market's port.
+          .filteredOn(rule -> !rule.path("from").valueStream().allMatch(MonitoringIT::isOurBridge))
           .singleElement()
           .asString()
           .contains("mandala.network/project", "DoesNotExist");
     }
+  }
+
+  private static boolean isOurBridge(JsonNode peer) {
+    return !peer.has("namespaceSelector")
+        && peer.findPath("app.kubernetes.io/component").asText().equals("bridge");
   }
 
   @Test
