@@ -47,6 +47,13 @@ public final class Kubeconfig {
     return Path.of(home, ".kube", "config");
   }
 
+  /** The files of KUBECONFIG, else that of the local cluster. They need not exist. */
+  public static List<Path> implied(Map<String, String> environment) {
+    var variable = variable(environment);
+    var state = environment.getOrDefault("MANDALA_STATE", "/var/lib/mandala-cluster");
+    return variable.isEmpty() ? List.of(Path.of(state, "pki", "admin.kubeconfig")) : variable;
+  }
+
   /**
    * Reads the files that exist.
    *

@@ -92,16 +92,6 @@ public final class KubeconfigOption {
     return Kubeconfig.variable(System.getenv()).stream().anyMatch(Files::isReadable);
   }
 
-  /** Whether a command without options goes to a cluster, although its user has logged in. */
-  public static boolean comesBeforeLogin(Map<String, String> environment) {
-    return withoutOptions(environment).stream().anyMatch(Files::isReadable);
-  }
-
-  private static List<Path> withoutOptions(Map<String, String> environment) {
-    var variable = Kubeconfig.variable(environment);
-    return variable.isEmpty() ? List.of(local(environment)) : variable;
-  }
-
   boolean isNamed() {
     return file != null || context != null;
   }
@@ -119,9 +109,8 @@ public final class KubeconfigOption {
       return Optional.of(
           read(variable.isEmpty() ? List.of(Kubeconfig.standardFile(environment)) : variable));
     }
-    return comesBeforeLogin(environment)
-        ? Optional.of(read(withoutOptions(environment)))
-        : Optional.empty();
+    var files = Kubeconfig.implied(environment);
+    return files.stream().anyMatch(Files::isReadable) ? Optional.of(read(files)) : Optional.empty();
   }
 
   /** What kubectl takes when nothing is named; not where KUBECONFIG names something else. */
@@ -140,12 +129,5 @@ public final class KubeconfigOption {
     } catch (ClusterException e) {
       throw new Failure(e.getMessage(), e);
     }
-  }
-
-  private static Path local(Map<String, String> environment) {
-    return Path.of(
-        environment.getOrDefault("MANDALA_STATE", "/var/lib/mandala-cluster"),
-        "pki",
-        "admin.kubeconfig");
   }
 }

@@ -1,11 +1,12 @@
 package network.mandala.cli.remote;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
-import network.mandala.cli.connection.KubeconfigOption;
 import network.mandala.cli.remote.Logins.Login;
+import network.mandala.cluster.Kubeconfig;
 import network.mandala.identity.PublicKey;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
@@ -49,7 +50,7 @@ public final class LoginCommand implements Runnable {
     var console = output.console();
     var done = login(BridgeUrl.parse(url), keyFile, trustNewNode, Logins.ofThisPerson());
     console.progress(done.made ? madeKey(done.keyFile) : "using the key in " + done.keyFile);
-    if (KubeconfigOption.comesBeforeLogin(System.getenv())) {
+    if (Kubeconfig.implied(System.getenv()).stream().anyMatch(Files::isReadable)) {
       console.progress(
           "commands go to KUBECONFIG or the local cluster, unless you add --remote " + done.url);
     }
