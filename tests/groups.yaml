@@ -308,7 +308,7 @@ groups:
     reads: [tests/release/**]
 
   - name: upgrade
-    about: Upgrade from d252304c, rollback, backups in a bucket, and a restore onto three nodes
+    about: Upgrade from d252304c, rollback, backups in a bucket, a restore onto three nodes, and a restore of that release's own backup
     minutes: 80
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]

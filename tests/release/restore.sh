@@ -94,3 +94,13 @@ check_restore() {
   check "the agent can be changed" can_be_changed
   check "it is upgraded with images from a registry" installs_again_from_a_registry
 }
+
+check_earlier_backup() {
+  local when="after the restore of the earlier backup"
+  rm -f mandala.yaml && cp earlier-receipts receipts && rows=(first)
+  require "another empty cluster starts" start_empty_cluster
+  require "Mandala is installed there" install -f git.yaml
+  require "it restores the backup of release $EARLIER" mandala backup restore earlier-backup
+  check_upgraded_tenant "$when"
+  check "$when, PostgreSQL has its row and takes another" keeps_its_rows
+}

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Proves that tenants of an earlier release survive an upgrade and the way back. It replaces the local cluster.
 # Usage: tests/release/test-upgrade.sh [COMMIT [--restore]]      prints one line per check; exit code 0 when all hold.
-#   --restore   then upgrades again, backs up to a bucket, and restores onto three nodes of an empty cluster; for aafff766 and later
+#   --restore   then upgrades again, backs up to a bucket, and restores onto three nodes of an empty cluster; then restores
+#               a backup that the earlier release made. It is for aafff766 and later.
 set -euo pipefail
 EARLIER=${1:-45642b3}
 # shellcheck source=/dev/null
@@ -20,6 +21,8 @@ upgrade() {
   [ -f mandala.yaml ] || helm get values mandala --output yaml | sed 's/postgres-with-user/postgres/' >mandala.yaml
   install
 }
+
+back_up_before_the_upgrade() { mandala backup create earlier-backup && cp receipts earlier-receipts; }
 
 roll_back() { packaged_mandala rollback --to 1 && release=earlier; }
 
@@ -70,6 +73,7 @@ check_release() { # when, satoshis
 require "the package is built" build_package
 run_earlier_release
 require "their identity and receipts are noted" remember
+[ "$#" -lt 2 ] || require "the release makes a backup, as before any upgrade" back_up_before_the_upgrade
 require "it is upgraded" upgrade
 check_release "after the upgrade" 2001
 require "Helm alone cannot go back" refuses_and_changes_nothing "mandala rollback" helm rollback mandala 1
@@ -91,5 +95,6 @@ if [ "${2:-}" = --restore ]; then
   . "$CHECKOUT/tests/release/restore.sh"
   check_backups
   check_restore
+  check_earlier_backup
 fi
 end_checks
