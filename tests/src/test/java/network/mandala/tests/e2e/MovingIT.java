@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -54,7 +56,9 @@ class MovingIT {
 
   @TempDir private Path folder;
 
+  /** It takes ten minutes alone, and three times as long beside three other classes. */
   @Test
+  @Timeout(value = 45, unit = TimeUnit.MINUTES)
   void rowsFilesOwnersAndAnEncryptedValueSurviveAndNoReleaseCommandRunsTwice() throws IOException {
     var source =
         Sources.shop(
