@@ -64,7 +64,7 @@ test_python() {
   runs "compiles none of its modules again" "! python -v -c 'import json, asyncio' 2>&1 | grep -E 'wrote|stale|code object from [^ ]*\.py\$'"
   builds "installs packages" "python3 -m venv /deps/venv; /deps/venv/bin/pip install -q flask"
   builds "has uv" "uv --version"
-  builds "compiles packages" "/deps/venv/bin/pip install -q --no-binary :all: markupsafe psycopg2==2.9.10"
+  builds "compiles packages" "/deps/venv/bin/pip install -q --no-binary :all: markupsafe psycopg2==2.9.13"
   collects /usr/lib/libpq.so.5
   runs "runs what was compiled" "/deps/venv/bin/python -c 'import psycopg2, markupsafe._speedups, flask, ssl, sqlite3, lzma; print(ssl.OPENSSL_VERSION)'"
 }
