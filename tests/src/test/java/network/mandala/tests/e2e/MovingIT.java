@@ -56,7 +56,7 @@ class MovingIT {
 
   @TempDir private Path folder;
 
-  /** It takes ten minutes alone, and three times as long beside three other classes. */
+  /** Beside three other classes, it can outlast the usual limit. */
   @Test
   @Timeout(value = 45, unit = TimeUnit.MINUTES)
   void rowsFilesOwnersAndAnEncryptedValueSurviveAndNoReleaseCommandRunsTwice() throws IOException {
