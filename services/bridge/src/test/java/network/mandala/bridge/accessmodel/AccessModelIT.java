@@ -13,16 +13,19 @@ import network.mandala.tenant.api.request.TenantRole;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A few fixed sequences, for every commit. {@link RandomAccessModelIT} draws new ones. */
 class AccessModelIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  @Test
-  void accessAndMoneyFollowTheModel(@TempDir Path folder) throws IOException {
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
+  void accessAndMoneyFollowTheModel(long seed, @TempDir Path folder) throws IOException {
     try (var bridge = new ModelBridge(api, mysql, folder)) {
-      assertThat(Exploration.firstFailure(bridge, 1, 600)).isEmpty();
+      assertThat(Exploration.firstFailure(bridge, seed, Sequences.LENGTH)).isEmpty();
       assertThat(bridge.audit().findings()).isEmpty();
     }
   }
