@@ -9,12 +9,15 @@ import java.net.InetSocketAddress;
 import java.time.Clock;
 import network.mandala.bridge.session.SessionKeys;
 import network.mandala.bridge.session.SignedTokens;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplicaForwarderTest {
-  @Test
-  void anotherPodAtAReplicasAddressSetsNoContentTypeAndItsErrorIsBounded() throws IOException {
-    var page = new byte[1 << 20];
+  @ParameterizedTest
+  @ValueSource(ints = {10, 1 << 20})
+  void anotherPodAtAReplicasAddressSetsNoContentTypeAndItsErrorIsBounded(int bytes)
+      throws IOException {
+    var page = new byte[bytes];
     var stranger = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     stranger.createContext(
         "/",
@@ -34,9 +37,10 @@ class ReplicaForwarderTest {
       var reply = forwarder.get(replica, "/").orElseThrow();
       var replyToInput = forwarder.input(new CommandId("id", replica, "owner"), "/", new byte[0]);
 
-      assertThat(reply.body().length).isLessThan(page.length);
+      assertThat(reply.body()).hasSizeLessThanOrEqualTo(16 << 10);
       assertThat(reply.headers()).isEmpty();
-      assertThat(replyToInput.body().length).isLessThan(page.length);
+      assertThat(replyToInput.body()).hasSizeLessThanOrEqualTo(16 << 10);
+      assertThat(replyToInput.headers()).containsEntry("content-type", "application/json");
     } finally {
       stranger.stop(0);
     }
