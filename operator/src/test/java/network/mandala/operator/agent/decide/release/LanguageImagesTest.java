@@ -3,16 +3,22 @@ package network.mandala.operator.agent.decide.release;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.config.OperatorConfig.Images;
+import network.mandala.plan.Language;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LanguageImagesTest {
   private static final Images IMAGES = AnAgent.settings(false).images();
@@ -49,6 +55,16 @@ class LanguageImagesTest {
 
     assertThat(LanguageImages.of(spec(runtime, version), images))
         .contains(new LanguageImages(chosen, chosen));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theCrdAcceptsEveryVersionThatThePlannerChooses(Language language) throws IOException {
+    var crd = Files.readString(Path.of("../charts/mandala/files/crds/agents.mandala.network.yaml"));
+    var pattern =
+        Serialization.unmarshal(crd, JsonNode.class).findValue("runtimeVersion").get("pattern");
+
+    assertThat(language.versions()).allSatisfy(it -> assertThat(it).matches(pattern.asText()));
   }
 
   @Test
