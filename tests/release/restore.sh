@@ -97,10 +97,13 @@ check_restore() {
 
 check_earlier_backup() {
   local when="after the restore of the earlier backup"
-  rm -f mandala.yaml && cp earlier-receipts receipts && rows=(first)
+  stop_bucket
+  stop_git_server
+  rm -f mandala.yaml && cp earlier-receipts receipts && rows=(first) && paid_calls=$(jq length earlier-calls.json)
   require "another empty cluster starts" start_empty_cluster
   require "Mandala is installed there" install -f git.yaml
   require "it restores the backup of release $EARLIER" mandala backup restore earlier-backup
   check_upgraded_tenant "$when"
   check "$when, PostgreSQL has its row and takes another" keeps_its_rows
+  check "$when, the agent with a price charges a call, and has every receipt" charges_a_call
 }

@@ -22,7 +22,7 @@ upgrade() {
   install
 }
 
-back_up_before_the_upgrade() { mandala backup create earlier-backup && cp receipts earlier-receipts; }
+back_up_before_the_upgrade() { mandala backup create earlier-backup && cp receipts earlier-receipts && cp calls.json earlier-calls.json; }
 
 roll_back() { packaged_mandala rollback --to 1 && release=earlier; }
 
