@@ -31,8 +31,9 @@ test('the curl beside a new token reads the project', async ({ tenant, project }
 
 test('the curl beside a new key gets an answer from a model', async ({ tenant, project, model }) => {
   await tenant.page.goto(`${project.path}/models`);
+  await tenant.sees(model);
   await tenant.click('New key');
-  expect(await runExample(tenant, 'key-example', model)).toContain('"choices"');
+  expect(await runExample(tenant, 'key-example', 'chat/completions')).toContain('"choices"');
 });
 
 test('one line for each system installs the command line, if the provider has it', async ({ stranger }) => {
