@@ -3,7 +3,6 @@ package network.mandala.admin.ledger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.console.TimeoutOption;
@@ -19,8 +18,6 @@ import picocli.CommandLine.Mixin;
     name = "check",
     description = "Has the bridge ask each payment service, and says what to mend.")
 final class PaymentsCheckCommand implements Runnable {
-  private static final Duration PAUSE = Duration.ofMillis(300);
-
   @Mixin private OutputOption output;
   @Mixin private LedgerOption ledger;
   @Mixin private TimeoutOption timeout = new TimeoutOption("3m");
@@ -40,17 +37,12 @@ final class PaymentsCheckCommand implements Runnable {
   }
 
   private static List<PaymentFinding> ask(JdbiPaymentChecks checks, Duration timeout) {
-    long id = checks.request();
-    long end = System.nanoTime() + timeout.toNanos();
-    var answer = checks.findAnswer(id);
-    while (answer.isEmpty() && System.nanoTime() - end < 0) {
-      LockSupport.parkNanos(PAUSE.toNanos());
-      answer = checks.findAnswer(id);
-    }
-    return answer.orElseThrow(
-        () ->
-            new Failure(
-                "the bridge has not answered: check that bridge.enabled is true, and that the pods of Deployment mandala-bridge are ready"));
+    return checks
+        .ask(timeout)
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "the bridge has not answered: check that bridge.enabled is true, and that the pods of Deployment mandala-bridge are ready"));
   }
 
   static String text(List<PaymentFinding> findings) {

@@ -20,7 +20,7 @@ public record DepositResource(Ledger ledger, PaymentCheck check) {
   @Route(value = "POST /v2/provider/payments/check", reads = true)
   @Route.Doc("Ask each payment service whether it works.")
   PaymentCheckView checkPayments() {
-    return new PaymentCheckView(check.run());
+    return new PaymentCheckView(check.request());
   }
 
   /** It does not mark the address as awaited, or strangers could crowd out those who wait. */

@@ -2,8 +2,10 @@ package network.mandala.ledger.deposit;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import network.mandala.ledger.database.LedgerDatabase;
 
@@ -13,6 +15,19 @@ import network.mandala.ledger.database.LedgerDatabase;
  */
 public record JdbiPaymentChecks(LedgerDatabase database) {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration PAUSE = Duration.ofMillis(300);
+
+  /** Requests a check and waits for it. Empty if no bridge answers in time. */
+  public Optional<List<PaymentFinding>> ask(Duration timeout) {
+    long id = request();
+    long end = System.nanoTime() + timeout.toNanos();
+    var answer = findAnswer(id);
+    while (answer.isEmpty() && System.nanoTime() - end < 0) {
+      LockSupport.parkNanos(PAUSE.toNanos());
+      answer = findAnswer(id);
+    }
+    return answer;
+  }
 
   /** Returns the ID of the request. */
   public long request() {

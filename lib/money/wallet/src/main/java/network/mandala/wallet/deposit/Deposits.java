@@ -214,7 +214,8 @@ public final class Deposits implements AutoCloseable {
 
   /** Tests the services with the watcher's own clients. */
   public PaymentCheck check(Verifiers verifiers, WalletSettings wallet) {
-    return new PaymentCheck(chains, verifiers, wallet, database, clock);
+    return new PaymentCheck(
+        chains, () -> watches.isEmpty() || lease.isHeld(), verifiers, wallet, database, clock);
   }
 
   @Override

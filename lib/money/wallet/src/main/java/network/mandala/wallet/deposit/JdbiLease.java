@@ -47,6 +47,11 @@ final class JdbiLease {
     return held;
   }
 
+  /** As of the last {@link #acquire}. Thread-safe. */
+  boolean isHeld() {
+    return held;
+  }
+
   void release() {
     if (held) {
       database.inOneStatement(

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import network.mandala.accounting.money.Network;
 import network.mandala.identity.bsv.WalletKey;
@@ -26,7 +27,10 @@ import network.mandala.wallet.payment.Verifier;
 import network.mandala.wallet.payment.Verifiers;
 import network.mandala.wallet.spend.WalletSettings;
 
-/** Asks each configured service what a payment would ask it. It moves no money. Thread-safe. */
+/**
+ * Asks each configured service what a payment would ask it. It moves no money. The replica that
+ * watches for deposits does it, because two replicas would exceed the index's rate. Thread-safe.
+ */
 public final class PaymentCheck {
   /** The Merkle roots of block 1, by which the networks differ. */
   private static final TxId FIRST_OF_MAIN =
@@ -38,8 +42,10 @@ public final class PaymentCheck {
   private static final TxId NO_TRANSACTION = new TxId("01".repeat(32));
   private static final int MAX_BLOCKS_APART = 2;
   private static final Duration MAX_DELAY = Duration.ofMinutes(15);
+  private static final Duration WAIT_FOR_WATCHER = Duration.ofMinutes(1);
 
   private final List<WatchedChain> chains;
+  private final BooleanSupplier isWatcher;
   private final Verifiers verifiers;
   private final WalletSettings wallet;
   private final LedgerDatabase database;
@@ -47,23 +53,34 @@ public final class PaymentCheck {
 
   PaymentCheck(
       List<WatchedChain> chains,
+      BooleanSupplier isWatcher,
       Verifiers verifiers,
       WalletSettings wallet,
       LedgerDatabase database,
       Clock clock) {
     this.chains = chains;
+    this.isWatcher = isWatcher;
     this.verifiers = verifiers;
     this.wallet = wallet;
     this.database = database;
     this.clock = clock;
   }
 
-  /** Runs it if the command line has asked for it. */
+  /** Runs it if the command line or another replica has asked for it. */
   public void answerRequest() {
-    new JdbiPaymentChecks(database).answer(this::run);
+    if (isWatcher.getAsBoolean()) {
+      new JdbiPaymentChecks(database).answer(this::run);
+    }
   }
 
-  public List<PaymentFinding> run() {
+  /** Leaves it to the replica that watches, unless that one does not answer. */
+  public List<PaymentFinding> request() {
+    return isWatcher.getAsBoolean()
+        ? run()
+        : new JdbiPaymentChecks(database).ask(WAIT_FOR_WATCHER).orElseGet(this::run);
+  }
+
+  List<PaymentFinding> run() {
     if (verifiers.of(Network.TEST) instanceof Verifier.TrustedTest) {
       return List.of(
           new PaymentFinding(

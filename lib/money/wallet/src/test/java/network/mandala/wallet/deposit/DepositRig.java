@@ -184,7 +184,11 @@ final class DepositRig implements AutoCloseable {
   }
 
   PaymentCheck checker() throws IOException {
-    return watcher().check(verifiers(), wallet());
+    return checker(watcher());
+  }
+
+  PaymentCheck checker(Deposits replica) throws IOException {
+    return replica.check(verifiers(), wallet());
   }
 
   List<PaymentFinding> check() throws IOException {

@@ -1,6 +1,7 @@
 package network.mandala.wallet.deposit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import network.mandala.accounting.money.Network;
 import network.mandala.ledger.deposit.JdbiPaymentChecks;
 import network.mandala.ledger.deposit.PaymentFinding;
@@ -39,6 +41,7 @@ class PaymentCheckIT {
   @Test
   void aRequestInTheLedgerIsAnsweredWithOneFindingForEachPart() throws IOException {
     var checks = new JdbiPaymentChecks(mysql.ledger().database());
+    rig.watch(Duration.ofSeconds(1));
     rig.checker().answerRequest();
     long id = checks.request();
     assertThat(checks.findAnswer(id)).isEmpty();
@@ -52,6 +55,42 @@ class PaymentCheckIT {
     assertThat(checks.findAnswer(id).orElseThrow())
         .extracting(PaymentFinding::detail)
         .contains("index and headers agree");
+  }
+
+  @Test
+  void onlyTheReplicaThatWatchesAnswersSoThatTheIndexsRateHolds() throws IOException {
+    var checks = new JdbiPaymentChecks(mysql.ledger().database());
+    rig.watch(Duration.ofSeconds(1));
+    long id = checks.request();
+
+    try (var other = rig.replica(mysql.ledger().database())) {
+      rig.step(other);
+      rig.checker(other).answerRequest();
+    }
+    assertThat(checks.findAnswer(id)).isEmpty();
+
+    rig.checker().answerRequest();
+    assertThat(checks.findAnswer(id)).isPresent();
+  }
+
+  @Test
+  void anotherReplicaReturnsTheFindingsOfTheOneThatWatches() throws IOException {
+    var watcher = rig.checker();
+    rig.watch(Duration.ofSeconds(1));
+    rig.indexUrl = URI.create(rig.index.url() + "/wrong");
+
+    try (var other = rig.replica(mysql.ledger().database())) {
+      var findings = CompletableFuture.supplyAsync(rig.checker(other)::request);
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .until(
+              () -> {
+                watcher.answerRequest();
+                return findings.isDone();
+              });
+
+      assertThat(findings.join()).isEqualTo(watcher.run());
+    }
   }
 
   @ParameterizedTest
