@@ -259,7 +259,7 @@ public final class BridgeProcess implements Running {
         .every(SOON, "deployments", services.applier::finishAbandoned, progress::publish)
         .every(SOON, "payments", tasks.draining(payments.due()))
         .every(SOON, "deposits", tasks.draining(deposits::step))
-        .every(SOON, "payment-checks", deposits.check(verifiers, config.wallet())::answerRequest)
+        .every(SOON, "payment-checks", this::answerPaymentCheck)
         .every(SOON, "invoices", tasks.draining(services.lightning::creditDue))
         .every(SOON, "commands", services.commands::endOverdue, services.commands::endUnauthorized)
         .every(SOON, "exports", services.exportDownloads::expire, services.exports::stopDue)
@@ -275,6 +275,13 @@ public final class BridgeProcess implements Running {
         .every(SPENDS, "spends", wallet::follow);
   }
 
+  /** A replica that drains leaves it to its successor, which may have other settings. */
+  private void answerPaymentCheck() {
+    if (closing.getCount() > 0) {
+      deposits.check(verifiers, config.wallet()).answerRequest();
+    }
+  }
+
   /** For a task that deletes something for its age. */
   private Runnable unlessPaused(Runnable deletion) {
     return () -> {
@@ -284,7 +291,7 @@ public final class BridgeProcess implements Running {
     };
   }
 
-  private Optional<String> notReady() {
+  Optional<String> notReady() {
     if (closing.getCount() == 0) {
       return Optional.of("shutting down");
     }

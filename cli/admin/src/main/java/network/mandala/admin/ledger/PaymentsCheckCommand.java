@@ -42,7 +42,7 @@ final class PaymentsCheckCommand implements Runnable {
         .orElseThrow(
             () ->
                 new Failure(
-                    "the bridge has not answered: check that bridge.enabled is true, and that the pods of Deployment mandala-bridge are ready"));
+                    "the bridge has not answered: check that bridge.enabled is true, and that the pods of Deployment mandala-bridge are ready, and then try again"));
   }
 
   static String text(List<PaymentFinding> findings) {

@@ -20,7 +20,14 @@ public record DepositResource(Ledger ledger, PaymentCheck check) {
   @Route(value = "POST /v2/provider/payments/check", reads = true)
   @Route.Doc("Ask each payment service whether it works.")
   PaymentCheckView checkPayments() {
-    return new PaymentCheckView(check.request());
+    return check
+        .request()
+        .map(PaymentCheckView::new)
+        .orElseThrow(
+            () ->
+                Problem.of(
+                    ProblemType.UNAVAILABLE,
+                    "The replica that watches for deposits has not answered; try again"));
   }
 
   /** It does not mark the address as awaited, or strangers could crowd out those who wait. */

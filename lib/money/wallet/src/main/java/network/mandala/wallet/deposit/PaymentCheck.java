@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -42,7 +43,9 @@ public final class PaymentCheck {
   private static final TxId NO_TRANSACTION = new TxId("01".repeat(32));
   private static final int MAX_BLOCKS_APART = 2;
   private static final Duration MAX_DELAY = Duration.ofMinutes(15);
-  private static final Duration WAIT_FOR_WATCHER = Duration.ofMinutes(1);
+
+  /** Services that hang take 70 seconds, and our clients wait for 90. */
+  private static final Duration WAIT_FOR_WATCHER = Duration.ofSeconds(80);
 
   private final List<WatchedChain> chains;
   private final BooleanSupplier isWatcher;
@@ -73,11 +76,11 @@ public final class PaymentCheck {
     }
   }
 
-  /** Leaves it to the replica that watches, unless that one does not answer. */
-  public List<PaymentFinding> request() {
+  /** Empty if another replica watches, and does not answer in time. */
+  public Optional<List<PaymentFinding>> request() {
     return isWatcher.getAsBoolean()
-        ? run()
-        : new JdbiPaymentChecks(database).ask(WAIT_FOR_WATCHER).orElseGet(this::run);
+        ? Optional.of(run())
+        : new JdbiPaymentChecks(database).ask(WAIT_FOR_WATCHER);
   }
 
   List<PaymentFinding> run() {

@@ -89,7 +89,7 @@ class PaymentCheckIT {
                 return findings.isDone();
               });
 
-      assertThat(findings.join()).isEqualTo(watcher.run());
+      assertThat(findings.join()).contains(watcher.run());
     }
   }
 
