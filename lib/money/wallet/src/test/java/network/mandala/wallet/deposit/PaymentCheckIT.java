@@ -80,7 +80,9 @@ class PaymentCheckIT {
     rig.indexUrl = URI.create(rig.index.url() + "/wrong");
 
     try (var other = rig.replica(mysql.ledger().database())) {
-      var findings = CompletableFuture.supplyAsync(rig.checker(other)::request);
+      // The HTTP client needs the common pool, which has one thread on two cores.
+      var findings =
+          CompletableFuture.supplyAsync(rig.checker(other)::request, Thread::startVirtualThread);
       await()
           .atMost(Duration.ofSeconds(30))
           .until(
