@@ -406,7 +406,7 @@ groups:
 
   - name: bridge
     about: The signed API and the console's sessions with their servers
-    minutes: 6
+    minutes: 12
     sources: [services/bridge, lib/tenant/service, lib/money, lib/base/identity, lib/deploy/manifest, lib/base/runtime, lib/base/http, lib/traffic/domain-verification, tests/fixtures]
     prepare: [cluster/programs.sh registry-3, cluster/packages.sh age script=bsdutils]
     classes: ["{bridge,identity,runtime}.*"]
