@@ -27,7 +27,7 @@ public record DepositResource(Ledger ledger, PaymentCheck check) {
             () ->
                 Problem.of(
                     ProblemType.UNAVAILABLE,
-                    "The replica that watches for deposits has not answered; try again"));
+                    "The replica that watches for deposits has not answered; try again, or run 'mandala payments check', which waits longer"));
   }
 
   /** It does not mark the address as awaited, or strangers could crowd out those who wait. */

@@ -58,7 +58,10 @@ public record JdbiPaymentChecks(LedgerDatabase database) {
     }
   }
 
-  /** Answers the newest open request, unless another replica takes it. */
+  /**
+   * Runs the check for the newest open request, unless another replica takes it. The findings
+   * answer all who wait, because a run takes longer than a minute when services hang.
+   */
   public void answer(Supplier<List<PaymentFinding>> check) {
     database
         .read(
@@ -69,11 +72,10 @@ public record JdbiPaymentChecks(LedgerDatabase database) {
         .filter(
             id -> update("update payment_check set taken = true where id = ? and not taken", id))
         .ifPresent(
-            id ->
+            _ ->
                 update(
-                    "update payment_check set findings = ? where id = ?",
-                    JSON.valueToTree(check.get()).toString(),
-                    id));
+                    "update payment_check set taken = true, findings = ? where findings is null",
+                    JSON.valueToTree(check.get()).toString()));
   }
 
   private boolean update(String sql, Object... values) {

@@ -44,7 +44,7 @@ public final class PaymentCheck {
   private static final int MAX_BLOCKS_APART = 2;
   private static final Duration MAX_DELAY = Duration.ofMinutes(15);
 
-  /** Services that hang take 70 seconds, and our clients wait for 90. */
+  /** Services that hang take 70 seconds by default, and our clients wait for 90. */
   private static final Duration WAIT_FOR_WATCHER = Duration.ofSeconds(80);
 
   private final List<WatchedChain> chains;

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import network.mandala.accounting.money.Network;
@@ -55,6 +56,24 @@ class PaymentCheckIT {
     assertThat(checks.findAnswer(id).orElseThrow())
         .extracting(PaymentFinding::detail)
         .contains("index and headers agree");
+  }
+
+  @Test
+  void oneRunAnswersEveryRequestThatWaitsWhenItEnds() {
+    var checks = new JdbiPaymentChecks(mysql.ledger().database());
+    var ids = new ArrayList<>(List.of(checks.request(), checks.request()));
+    var findings = List.of(new PaymentFinding("main", "arc", PaymentFinding.Result.OK, "up", ""));
+
+    checks.answer(
+        () -> {
+          ids.add(checks.request());
+          return findings;
+        });
+    checks.answer(List::of);
+
+    assertThat(ids)
+        .hasSize(3)
+        .allSatisfy(id -> assertThat(checks.findAnswer(id)).contains(findings));
   }
 
   @Test
