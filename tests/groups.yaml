@@ -37,11 +37,11 @@ onlyIfRead:
 shards:
   - [data, day-two]
   - [builds, applications]
-  - [workloads, tenants, archives]
+  - [workloads, tenants]
   - [examples, contract, strangers, assistants]
   - [access, doctor]
   - [nodes, clone, lifecycle]
-  - [frameworks, openclaw, stand-ins]
+  - [frameworks, openclaw, archives, stand-ins]
   - [operator]
   - [ledger, access-model, payments, bridge]
   - [models, lightning, soak, inference, mesh, images]
@@ -119,7 +119,7 @@ groups:
 
   - name: workloads
     about: Databases, releases, scaling, secrets, domains and isolation on the cluster
-    minutes: 9
+    minutes: 18
     sources: [operator, services/activator, services/network-wait, cluster/link-local.sh, lib/traffic/proxy, charts, crds]
     classes: ["tests.e2e.{Database,Releases,Scaling,Secrets,Delete,Domains,OneDomain,NetworkIsolation,Spore,PortForward}IT"]
     cluster: installed
