@@ -4,10 +4,12 @@ import static network.mandala.tests.e2e.CommandLine.mandala;
 import static network.mandala.tests.e2e.CommandLine.mandalaProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +55,14 @@ class DatabaseIT {
 
     patch(DATABASES);
 
-    PROJECT.awaitReason("shop", "DatabasesReady", "DatabasesAnswer");
+    // A database requests little CPU, so its first start takes minutes beside other tests' builds.
+    TestCluster.await(PROJECT.agent("shop")::get)
+        .atMost(Duration.ofMinutes(15))
+        .untilAsserted(
+            () ->
+                assertThat(PROJECT.condition("shop", "DatabasesReady"))
+                    .extracting(Condition::getReason)
+                    .isEqualTo("DatabasesAnswer"));
     Web.awaitWords(url, "mysql mongo redis");
     // The pod that knows of no databases answers until it is gone.
     TestCluster.await().until(() -> pods("agent").size() == 1);
