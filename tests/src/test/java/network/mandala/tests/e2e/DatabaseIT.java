@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.Agent;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,13 @@ class DatabaseIT {
   @RegisterExtension static final TestProject STRANGER = new TestProject("stranger");
 
   private static String url;
+  private static boolean lacksDatabases;
+
+  /** Without the databases, each later step would wait for minutes before it fails. */
+  @BeforeEach
+  void requireDatabases() {
+    assertThat(lacksDatabases).as("the first step ended without databases").isFalse();
+  }
 
   @Test
   @Order(1)
@@ -54,6 +62,7 @@ class DatabaseIT {
     assertThat(Web.get(url).body()).isEmpty();
 
     patch(DATABASES);
+    lacksDatabases = true;
 
     // A database requests little CPU, so its first start takes minutes beside other tests' builds.
     TestCluster.await(PROJECT.agent("shop")::get)
@@ -64,6 +73,7 @@ class DatabaseIT {
                     .extracting(Condition::getReason)
                     .isEqualTo("DatabasesAnswer"));
     Web.awaitWords(url, "mysql mongo redis");
+    lacksDatabases = false;
     // The pod that knows of no databases answers until it is gone.
     TestCluster.await().until(() -> pods("agent").size() == 1);
   }
