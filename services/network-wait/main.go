@@ -21,7 +21,7 @@ const (
 	tryAgain = 75
 )
 
-var usualLimits = limits{pause: 100 * time.Millisecond, partly: 10 * time.Second, total: 2 * time.Minute}
+var usualLimits = limits{firstPause: 100 * time.Millisecond, partly: 10 * time.Second, total: 2 * time.Minute}
 
 func main() {
 	policies := flag.Bool("policies", false, "wait until the API server and the node of NODE_ADDRESSES are out of reach")

@@ -9,12 +9,20 @@ import (
 	"time"
 )
 
+// It stays well below limits.partly, so that several attempts must find an address closed.
+const longestPause = 2 * time.Second
+
 type limits struct {
-	pause time.Duration
+	firstPause time.Duration
 	// After this long, one closed address is enough. Some networks never keep a pod from its node, and a provider can open the API server's
 	// range to builds. It is not enough at once, because a firewall can close the kubelet's port, and kube-proxy can be late after a boot.
 	partly time.Duration
 	total  time.Duration
+}
+
+// The pauses grow, because a node is late when it is busy. Each attempt costs its kubelet and the API server a connection and a log line.
+func (l limits) pauseAfter(waited time.Duration) time.Duration {
+	return min(max(l.firstPause, waited/10), longestPause)
 }
 
 // A network may enforce a new pod's policies late: kube-router does so only after the kubelet has reported the pod's address.
@@ -24,7 +32,7 @@ func awaitPolicies(forbidden []netip.AddrPort, reachable func([]netip.AddrPort) 
 	for _, address := range forbidden {
 		lastOpen[address] = start
 	}
-	for ; ; time.Sleep(limits.pause) {
+	for ; ; time.Sleep(limits.pauseAfter(time.Since(start))) {
 		asked := time.Now()
 		open, err := reachable(forbidden)
 		if err != nil {
@@ -45,7 +53,7 @@ func awaitPolicies(forbidden []netip.AddrPort, reachable func([]netip.AddrPort) 
 
 // Returns those that stay silent. The program then starts all the same, because it may serve without them, and its owner may need a shell.
 func awaitDatabases(addresses []string, limits limits) []string {
-	for start := time.Now(); ; time.Sleep(limits.pause) {
+	for start := time.Now(); ; time.Sleep(limits.pauseAfter(time.Since(start))) {
 		addresses = slices.DeleteFunc(addresses, needsNoWait)
 		if len(addresses) == 0 || time.Since(start) > limits.total {
 			return addresses

@@ -48,12 +48,28 @@ func TestAPodStartsWhenItsPoliciesAreEnforced(t *testing.T) {
 					if err == nil || !strings.Contains(err.Error(), "has not enforced") {
 						t.Fatalf("the wait ended with %v", err)
 					}
-				} else if err != nil || time.Since(created) != network.start {
+				} else if late := time.Since(created) - network.start; err != nil || late < 0 || late > min(network.start/10, 2*time.Second) {
 					t.Fatalf("the wait ended after %s with %v", time.Since(created), err)
 				}
 			})
 		})
 	}
+}
+
+func TestAPodThatWaitsInVainConnectsFewerThanAHundredTimes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		attempts := 0
+		reachable := func(addresses []netip.AddrPort) ([]netip.AddrPort, error) {
+			attempts++
+			return addresses, nil
+		}
+
+		err := awaitPolicies([]netip.AddrPort{kubelet}, reachable, usualLimits)
+
+		if err == nil || attempts >= 100 {
+			t.Fatalf("the wait ended after %d attempts with %v", attempts, err)
+		}
+	})
 }
 
 func TestOnlyAnAddressWithAListenerIsReachable(t *testing.T) {
@@ -95,7 +111,7 @@ func TestItWaitsForADatabaseThatAnswersLate(t *testing.T) {
 	silent := make(chan []string)
 
 	go func() {
-		silent <- awaitDatabases([]string{address}, limits{pause: time.Millisecond, total: time.Minute})
+		silent <- awaitDatabases([]string{address}, limits{firstPause: time.Millisecond, total: time.Minute})
 	}()
 	time.Sleep(50 * time.Millisecond)
 	listen(t, address)
@@ -109,7 +125,7 @@ func TestItNamesTheDatabasesThatStaySilent(t *testing.T) {
 	running, stopped := listen(t, "127.0.0.1:0"), listen(t, "127.0.0.1:0")
 	stopped.Close()
 
-	silent := awaitDatabases([]string{running.Addr().String(), stopped.Addr().String()}, limits{pause: time.Millisecond, total: 20 * time.Millisecond})
+	silent := awaitDatabases([]string{running.Addr().String(), stopped.Addr().String()}, limits{firstPause: time.Millisecond, total: 20 * time.Millisecond})
 
 	if !slices.Equal(silent, []string{stopped.Addr().String()}) {
 		t.Fatalf("gave up on %v", silent)
