@@ -7,12 +7,15 @@ in_project() { kubectl --namespace "mandala-project-$PROJECT" "$@"; }
 
 as_neighbor() { PROJECT=$NEIGHBOR "$@"; }
 
+# With this little memory, a slow pod gets no forwarder for localhost. That is a JVM, whose start keeps the emulated CPU busy for a minute.
 apply_agent() { # name, shell script, more members of its spec
+  local more=${3:-}
+  [[ $more == *resources:* ]] || more="resources: {memory: 64Mi, memoryLimit: 128Mi}, $more"
   in_project apply -f - <<<"
 apiVersion: mandala.network/v1alpha1
 kind: Agent
 metadata: {name: $1}
-spec: {source: {image: '$IMAGE'}, command: [sh, -c, '$2'], terminationGraceSeconds: 1, ${3:-}}"
+spec: {source: {image: '$IMAGE'}, command: [sh, -c, '$2'], terminationGraceSeconds: 1, $more}"
 }
 
 await_reason() { # agent, reason of its condition Ready, seconds
@@ -70,11 +73,10 @@ test_policies() {
   require "a pod without policies starts on the first node" start_outsider
   outsider=$(kubectl get pod stock-kernel-outsider -o 'jsonpath={.status.podIP}')
   require "the worker itself reaches that pod" on_machine ip netns exec "$NETNS" curl -fsS --max-time 30 "$outsider:8080/hostname"
-  apply_agent client "wget -q -O- $outsider:8080/hostname; $SERVE" >/dev/null
-  as_neighbor apply_agent neighbor "$SERVE" >/dev/null
+  # They start in turn. With three at once, the emulated worker writes their rules later than a pod waits for them.
   require "an agent starts on the worker" start_agent server "$SERVE"
-  require "so does a second one" runs_on_worker client
-  require "so does one of another project" as_neighbor runs_on_worker neighbor
+  require "so does a second one" start_agent client "wget -q -O- $outsider:8080/hostname; $SERVE"
+  require "so does one of another project" as_neighbor start_agent neighbor "$SERVE"
   server=$(pod_field server status.podIP)
   check "an agent runs under the runtime's AppArmor profile" says 'containerd.*\(enforce\)' in_agent server cat /proc/1/attr/current
   check "it reaches an agent of its project by name" within 60 says '^server-' in_agent client wget -q -O- server/hostname
