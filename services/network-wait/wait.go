@@ -28,22 +28,24 @@ func (l limits) pauseAfter(waited time.Duration) time.Duration {
 // A network may enforce a new pod's policies late: kube-router does so only after the kubelet has reported the pod's address.
 func awaitPolicies(forbidden []netip.AddrPort, reachable func([]netip.AddrPort) ([]netip.AddrPort, error), limits limits) error {
 	start := time.Now()
-	lastOpen := map[netip.AddrPort]time.Time{}
-	for _, address := range forbidden {
-		lastOpen[address] = start
-	}
+	closedSince := map[netip.AddrPort]time.Time{}
 	for ; ; time.Sleep(limits.pauseAfter(time.Since(start))) {
 		asked := time.Now()
 		open, err := reachable(forbidden)
 		if err != nil {
 			return fmt.Errorf("the pod's network could not be tried: %w", err)
 		}
-		for _, address := range open {
-			lastOpen[address] = time.Now()
-		}
-		staysClosed := func(address netip.AddrPort) bool { return asked.Sub(lastOpen[address]) > limits.partly }
-		if len(open) == 0 || slices.ContainsFunc(forbidden, staysClosed) {
+		if len(open) == 0 {
 			return nil
+		}
+		for _, address := range forbidden {
+			if slices.Contains(open, address) {
+				delete(closedSince, address)
+			} else if since, wasClosed := closedSince[address]; !wasClosed {
+				closedSince[address] = time.Now()
+			} else if asked.Sub(since) > limits.partly {
+				return nil
+			}
 		}
 		if time.Since(start) > limits.total {
 			return fmt.Errorf("the cluster has not enforced this pod's network policies for %s, so its program was not started", limits.total)

@@ -28,6 +28,7 @@ func TestAPodStartsWhenItsPoliciesAreEnforced(t *testing.T) {
 		"a firewall closes the kubelet":         {span{0, 3 * time.Second}, span{}, 3 * time.Second},
 		"kube-proxy comes late, and rules more": {span{5 * time.Second, 30 * time.Second}, span{0, 30 * time.Second}, 30 * time.Second},
 		"the network always opens the node":     {span{0, time.Second}, span{0, never}, 11 * time.Second},
+		"it does so, and rules come late":       {span{0, 9800 * time.Millisecond}, span{0, never}, 19800 * time.Millisecond},
 		"policies are not enforced":             {span{0, never}, span{0, never}, never},
 	} {
 		t.Run(name, func(t *testing.T) {
