@@ -26,7 +26,7 @@ is_charged() { # cpu or memory
 # Nobody reads the pipe, so dd keeps its buffer.
 test_metering() {
   require "the project has no other pods" within "$PATIENCE_SECONDS" has_no_pods
-  require "an agent burns CPU and holds 48 MiB" start_agent burner "dd if=/dev/zero bs=48M count=1 | sleep 9999 & while :; do :; done & $SERVE" 'resources: {cpuLimit: 100m}'
+  require "an agent burns CPU and holds 48 MiB" start_agent burner "dd if=/dev/zero bs=48M count=1 | sleep 9999 & while :; do :; done & $SERVE" 'resources: {cpuLimit: 100m, memory: 64Mi, memoryLimit: 128Mi}'
   rm -f "$STATE/samples"
   require "the kernel counts its use" sample_cgroup "$(cgroup_of burner)"
   check "its CPU is charged as the kernel counted it" within 600 is_charged cpu
