@@ -7,7 +7,7 @@ in_project() { kubectl --namespace "mandala-project-$PROJECT" "$@"; }
 
 as_neighbor() { PROJECT=$NEIGHBOR "$@"; }
 
-# With this little memory, a slow pod gets no forwarder for localhost. That is a JVM, whose start keeps the emulated CPU busy for a minute.
+# With this little memory, a slow pod gets no forwarder for localhost. That is a JVM, whose start would take the emulated CPU from the agents.
 apply_agent() { # name, shell script, more members of its spec
   local more=${3:-}
   [[ $more == *resources:* ]] || more="resources: {memory: 64Mi, memoryLimit: 128Mi}, $more"

@@ -4,7 +4,6 @@ import static network.mandala.tests.e2e.CommandLine.mandala;
 import static network.mandala.tests.e2e.CommandLine.mandalaProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -65,13 +64,7 @@ class DatabaseIT {
     lacksDatabases = true;
 
     // A database requests little CPU, so its first start takes minutes beside other tests' builds.
-    TestCluster.await(PROJECT.agent("shop")::get)
-        .atMost(Duration.ofMinutes(15))
-        .untilAsserted(
-            () ->
-                assertThat(PROJECT.condition("shop", "DatabasesReady"))
-                    .extracting(Condition::getReason)
-                    .isEqualTo("DatabasesAnswer"));
+    PROJECT.awaitReason("shop", "DatabasesReady", "DatabasesAnswer", Duration.ofMinutes(15));
     Web.awaitWords(url, "mysql mongo redis");
     lacksDatabases = false;
     // The pod that knows of no databases answers until it is gone.

@@ -28,6 +28,8 @@ final class TestCluster {
    */
   static final int LONG_RUNNING = 1;
 
+  static final Duration WAIT_LIMIT = Duration.ofMinutes(5);
+
   private static final KubernetesClient CLIENT = connect();
 
   private TestCluster() {}
@@ -43,7 +45,7 @@ final class TestCluster {
    */
   static ConditionFactory await() {
     return Awaitility.await()
-        .atMost(Duration.ofMinutes(5))
+        .atMost(WAIT_LIMIT)
         .pollInterval(Duration.ofMillis(250))
         .pollDelay(Duration.ZERO);
   }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -97,8 +98,13 @@ final class TestProject implements BeforeAllCallback, AfterAllCallback {
 
   /** The condition once it has this reason; its message is what a person reads. */
   Condition awaitReason(String agent, String type, String reason) {
+    return awaitReason(agent, type, reason, TestCluster.WAIT_LIMIT);
+  }
+
+  Condition awaitReason(String agent, String type, String reason, Duration limit) {
     try {
       return TestCluster.await(agent(agent)::get, reason)
+          .atMost(limit)
           .until(
               () -> condition(agent, type),
               condition -> condition != null && reason.equals(condition.getReason()));
