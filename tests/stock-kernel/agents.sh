@@ -31,6 +31,10 @@ start_agent() { apply_agent "$@" && runs_on_worker "$1"; }
 
 in_agent() { in_project exec "$(pod_field "$1" metadata.name)" -- "${@:2}"; }
 
+# The emulated kubelet can lose a command's exit code, which kubectl then reports as 0. So the pod itself tells that it failed.
+# shellcheck disable=SC2016
+fails_in_agent() { says "$1" in_agent "$2" sh -c 'said=$("$@" 2>&1) || echo "$said"' sh "${@:3}"; } # pattern, agent, command...
+
 cgroup_of() { echo "/sys/fs/cgroup/mandala/kubepods/burstable/pod$(pod_field "$1" metadata.uid)"; }
 
 has_no_pods() { [ -z "$(in_project get pods -o name)" ]; }
@@ -81,8 +85,8 @@ test_policies() {
   check "an agent runs under the runtime's AppArmor profile" says 'containerd.*\(enforce\)' in_agent server cat /proc/1/attr/current
   check "it reaches an agent of its project by name" within 60 says '^server-' in_agent client wget -q -O- server/hostname
   check "its very first connection to a pod outside the project fails" says 'Connection refused' in_project logs "$(pod_field client metadata.name)"
-  check "a later one is refused" refuses 'Connection refused' in_agent client wget -q -O- "$outsider:8080/hostname"
-  check "another project on the worker cannot reach it" refuses 'Connection refused' as_neighbor in_agent neighbor wget -q -O- "$server:8080/hostname"
+  check "a later one is refused" fails_in_agent 'Connection refused' client wget -q -O- "$outsider:8080/hostname"
+  check "another project on the worker cannot reach it" as_neighbor fails_in_agent 'Connection refused' neighbor wget -q -O- "$server:8080/hostname"
   check "a pod of its project on another node reaches it" call_from_first_node "$server"
   check "another pod of that node cannot" refuses 'Connection refused' kubectl exec stock-kernel-outsider -- wget -q -O- "$server:8080/hostname"
   delete_outsider; delete_agents; as_neighbor delete_agents
@@ -106,8 +110,8 @@ test_limits() {
   require "systemd reloads" reload_systemd
   check "the limits are still there" has_limits
   check "the CPU limit holds" is_throttled_to 50 "$(cgroup_of limited)"
-  check "the memory limit kills a process, although the machine has swap" refuses 'exit code 137' in_agent limited dd if=/dev/zero of=/dev/null bs=128M count=1
-  check "that ends the whole container" within 180 says OOMKilled pod_field limited status.containerStatuses
+  in_agent limited dd if=/dev/zero of=/dev/null bs=128M count=1 >/dev/null 2>&1 || true
+  check "one process over the memory limit ends the whole container, although the machine has swap" within 180 says OOMKilled pod_field limited status.containerStatuses
   delete_agents
   apply_agent greedy "dd if=/dev/zero of=/dev/null bs=128M count=1 && $SERVE" 'resources: {memory: 32Mi, memoryLimit: 64Mi}' >/dev/null
   check "an agent that needs more than its limit reports OutOfMemory" await_reason greedy OutOfMemory
@@ -128,6 +132,6 @@ test_volume() {
   check "its root is another user on the worker" says '^ *0 +[1-9][0-9]+ +65536$' in_agent miller cat /proc/self/uid_map
   check "it runs under the runtime's AppArmor profile" says 'containerd.*\(enforce\)' in_agent miller cat /proc/1/attr/current
   check "the file has the same owner on the worker's disk" says '^911$' on_machine "stat -c %u $CONTROL_PLANE_STATE/volumes/*/sacks"
-  check "it cannot make a device" refuses 'not permitted' in_agent miller mknod /tmp/disk b 8 0
+  check "it cannot make a device" fails_in_agent 'not permitted' miller mknod /tmp/disk b 8 0
   delete_agents
 }

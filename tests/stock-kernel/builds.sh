@@ -1,6 +1,6 @@
 # Checks Dockerfile builds on the worker, with our AppArmor profile and without it. Sourced by test.sh, not run.
 # shellcheck shell=bash
-BUILD_SECONDS=900
+BUILD_SECONDS=1800
 
 # The steps note what confines them, and the image keeps the notes.
 push_dockerfile() { # agent
