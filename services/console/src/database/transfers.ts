@@ -1,7 +1,7 @@
 /** Carries dumps between the browser and a database's one-off pod. */
 import { ApiError, operation } from '../api/client';
 import { whileAttended } from '../terminal/attended';
-import { download, pipe } from '../terminal/exec';
+import { download, upload } from '../terminal/exec';
 import { inOneOffPod, type OneOff, poll } from '../terminal/oneOff';
 import { checkGzip, packDump } from './dump';
 import { type Engine, tool } from './engines';
@@ -17,7 +17,7 @@ const lines = (text = '') => text.split('\n').filter(Boolean);
 function runTool(database: Database, doing: string, command: string[], input?: Blob) {
   return inOneOffPod(database, (pod) => {
     database.progress(doing);
-    return pipe(`/projects/${database.project}/agents/${database.agent}`, { pod, command }, input);
+    return upload(`/projects/${database.project}/agents/${database.agent}`, pod, command, input);
   });
 }
 

@@ -14,6 +14,8 @@ const MOST_ERROR_CHARACTERS = 8000;
 const CHUNKS_PER_BLOB = 256;
 const END_MARK = 'mandala: the output ends here';
 const AWAIT_READER = '"$@" </dev/null || exit; printf %s "$0"; read -r line || true';
+const FAILURE_MARK = 'mandala: the command has failed';
+const DRAIN_INPUT = '"$@" && exit; printf %s "$0" >&2; cat >/dev/null; exit 1';
 
 export const toBase64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 export const fromBase64 = (text: string) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
@@ -64,6 +66,7 @@ export async function pipe(
       }
       if (name === 'errors')
         errors = (errors + decoder.decode(fromBase64(JSON.parse(data).data), { stream: true })).slice(-MOST_ERROR_CHARACTERS);
+      if (errors.endsWith(FAILURE_MARK)) throw new Error(errors.slice(0, -FAILURE_MARK.length).trim() || 'it was cut off');
       if (name !== 'end') continue;
       const { exitCode, message }: { exitCode: number; message: string } = JSON.parse(data);
       if (exitCode === 0) return { output: new Blob(output), errors };
@@ -74,6 +77,10 @@ export async function pipe(
     ended.abort();
   }
 }
+
+/** containerd sends no exit code while unread input is waiting. So a shell prints a mark if the command fails, and reads the rest. */
+export const upload = (agentPath: AgentPath, pod: string, command: string[], input?: Blob) =>
+  pipe(agentPath, { pod, command: ['/bin/sh', '-c', DRAIN_INPUT, FAILURE_MARK, ...command] }, input);
 
 /** Kubernetes drops what a slow reader has not taken when a command ends. So a shell prints a mark behind the output, and waits for a line. */
 export async function download(agentPath: AgentPath, pod: string, command: string[]): Promise<Blob> {

@@ -154,6 +154,18 @@ class ExecIT {
     TestCluster.await().until(() -> !processes().contains("sleep " + seconds));
   }
 
+  /** A container's shared memory holds 64 MiB. */
+  @ParameterizedTest
+  @EnumSource
+  void aCopyOntoAFullDiskEndsWithTheCause(With with) throws Exception {
+    var file = Files.write(files.resolve("large"), new byte[100 * MEGABYTE]).toString();
+    String[] copy = {"agent", "cp", file, "bot:/dev/shm/large", "--project", project};
+
+    var result = with == With.KEY ? key(home, copy) : CommandLine.mandala(copy);
+
+    assertThat(result.failed()).contains("No space left on device");
+  }
+
   @Test
   void aKeyWithoutARoleInTheProjectIsRefused() {
     var refused = key(others, "agent", "exec", "bot", "--project", project, "--", "ls").failed();

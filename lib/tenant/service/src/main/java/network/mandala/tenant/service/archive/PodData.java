@@ -88,7 +88,7 @@ public record PodData(DataPods.Shell shell, int blocks) {
 
   String text(List<String> command) throws IOException {
     var answer = new ByteArrayOutputStream();
-    shell.pipe(command, InputStream.nullInputStream(), new LimitedOutput(answer, 2 << 20));
+    shell.download(command, new LimitedOutput(answer, 2 << 20));
     return answer.toString(UTF_8);
   }
 

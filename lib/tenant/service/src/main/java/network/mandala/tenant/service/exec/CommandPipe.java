@@ -39,7 +39,9 @@ public record CommandPipe(ProjectApi project, String agent, String pod) {
    * unless the command exits with 0.
    */
   public String run(List<String> command, Input input, OutputStream output) throws IOException {
-    try (var session = project.api().exec(project.name(), agent, pod, command, false)) {
+    try (var session =
+        new SupervisedSession(
+            command, words -> project.api().exec(project.name(), agent, pod, words, false))) {
       var inputFailure = new AtomicReference<IOException>();
       Thread.ofVirtual()
           .start(

@@ -13,9 +13,10 @@ import java.util.stream.Stream;
 /**
  * The output of a command that ends only when its reader has all of it. Kubernetes drops what a
  * slow reader has not taken when a command ends, and may still report success
- * (kubernetes/kubernetes#124571). So a shell prints a mark behind the output, and waits for a line.
+ * (kubernetes/kubernetes#124571). So a shell prints a mark behind the output, and waits for a line
+ * or the end of its input.
  */
-final class ConfirmedOutput extends OutputStream {
+public final class ConfirmedOutput extends OutputStream {
   private static final String MARK = "mandala: the output ends here";
   private static final byte[] MARK_BYTES = MARK.getBytes(US_ASCII);
   private static final String AWAIT_READER =
@@ -27,11 +28,11 @@ final class ConfirmedOutput extends OutputStream {
   /** The last bytes, which are held back because they may be the mark. */
   private byte[] tail = {};
 
-  ConfirmedOutput(OutputStream target) {
+  public ConfirmedOutput(OutputStream target) {
     this.target = target;
   }
 
-  static List<String> command(List<String> words) {
+  public static List<String> command(List<String> words) {
     return Stream.concat(Stream.of("/bin/sh", "-c", AWAIT_READER, MARK), words.stream()).toList();
   }
 
@@ -46,7 +47,7 @@ final class ConfirmedOutput extends OutputStream {
     input.write('\n');
   }
 
-  boolean isWhole() {
+  public boolean isWhole() {
     return Arrays.equals(tail, MARK_BYTES);
   }
 
