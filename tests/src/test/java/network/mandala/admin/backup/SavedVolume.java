@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,21 @@ public final class SavedVolume {
   public String loadText() throws IOException {
     try (var in = new GZIPInputStream(Files.newInputStream(copier.folder().file(volume.path())))) {
       return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  /** Runs a script in a pod like the one that copied the volume. */
+  public void runBeside(String script, OutputStream out) throws IOException, InterruptedException {
+    var desired =
+        VolumePod.desired(
+            volume.namespace(),
+            volume.claim(),
+            copier.image(),
+            volume.user(),
+            null,
+            VolumePod.Access.READ);
+    try (var pod = HelperPod.start(copier.client(), desired)) {
+      pod.run(script, out);
     }
   }
 

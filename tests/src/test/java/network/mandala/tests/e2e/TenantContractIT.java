@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import network.mandala.accounting.price.PriceListJson;
 import network.mandala.cli.agent.AgentPush;
@@ -487,15 +486,6 @@ class TenantContractIT {
     soon.until(
         redis::get,
         status -> id.equals(status.rotation()) && status.state() == DatabaseState.READY);
-  }
-
-  /** Takes a megabyte a second, so that Kubernetes still has output when its command ends. */
-  private static final class SlowReader extends ByteArrayOutputStream {
-    @Override
-    public synchronized void write(byte[] bytes, int offset, int length) {
-      LockSupport.parkNanos(length * 1000L);
-      super.write(bytes, offset, length);
-    }
   }
 
   private static void removal(ProjectApi project) {

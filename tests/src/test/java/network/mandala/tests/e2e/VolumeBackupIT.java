@@ -96,6 +96,15 @@ class VolumeBackupIT {
   }
 
   @Test
+  void aSlowReaderGetsTheEndOfACopy() throws Exception {
+    var slow = new SlowReader();
+
+    save("shop-data").runBeside("head -c 24000000 /dev/zero", slow);
+
+    assertThat(slow.size()).isEqualTo(24_000_000);
+  }
+
+  @Test
   void anUnreadableFileAndABusyLogCostOnlyThemselves() throws Exception {
     Web.awaitWords(url + "note/write/beside", "beside");
     exec("echo 1 >/data/k; chmod 0 /data/k; touch /data/log");

@@ -12,13 +12,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import network.mandala.kubernetes.LostNodes;
 import network.mandala.tenant.api.exec.ExecEvent;
 import network.mandala.tenant.api.exec.ExecSession;
+import network.mandala.tenant.service.exec.ConfirmedOutput;
 import network.mandala.tenant.service.exec.PodCommand;
 import network.mandala.tenant.service.exec.PodSession;
+import network.mandala.tenant.service.exec.SupervisedSession;
 import network.mandala.terminal.Failure;
 import network.mandala.text.PlainText;
 
@@ -27,7 +29,6 @@ record HelperPod(KubernetesClient client, Pod pod) implements AutoCloseable {
   private static final Duration SILENCE = Duration.ofMinutes(10);
   private static final int START_MINUTES = 5;
   private static final int KEPT_CHARACTERS = 2000;
-  private static final String WITHOUT_INPUT = "exec </dev/null\n";
 
   /** Creates the pod and waits until it runs. */
   static HelperPod start(KubernetesClient client, Pod desired) {
@@ -75,71 +76,92 @@ record HelperPod(KubernetesClient client, Pod pod) implements AutoCloseable {
         .anyMatch(why -> why.contains("untolerated taint") || why.contains("were unschedulable"));
   }
 
-  /**
-   * Sends nothing: a write to a command that has ended resets the connection, and loses its output.
-   */
+  /** For a script without input. Fails unless its whole output has arrived. */
   void run(String script, OutputStream out) throws IOException, InterruptedException {
-    execute(WITHOUT_INPUT + script, _ -> {}, out, () -> SILENCE);
+    download(script, out, () -> SILENCE);
   }
 
   /** As above, within the limit's time. Returns the start of the standard error. */
   String run(String script, OutputStream out, CopyLimit limit)
       throws IOException, InterruptedException {
-    return execute(WITHOUT_INPUT + script, _ -> {}, out, limit::requireTimeLeft);
+    return download(script, out, limit::requireTimeLeft);
   }
 
   /** For a script that reads its input to the end. */
   void run(String script, InputStream in) throws IOException, InterruptedException {
-    execute(script, session -> feed(in, session), OutputStream.nullOutputStream(), () -> SILENCE);
-  }
-
-  /**
-   * Fails unless the script exits with 0.
-   *
-   * @param timeLeft throws if there is none
-   */
-  private String execute(
-      String script, Consumer<ExecSession> sender, OutputStream out, Supplier<Duration> timeLeft)
-      throws IOException, InterruptedException {
-    var left = timeLeft.get();
-    try (var session =
-        PodSession.start(client, new PodCommand(pod, List.of("sh", "-c", script), false))) {
-      var input = Thread.ofVirtual().start(() -> sender.accept(session));
+    try (var session = session(List.of("sh", "-c", script))) {
+      var input = Thread.ofVirtual().start(() -> feed(in, session));
       try {
-        var errors = new StringBuilder();
-        while (true) {
-          boolean endsSooner = left.compareTo(SILENCE) < 0;
-          switch (session.next(endsSooner ? left : SILENCE).orElse(null)) {
-            case null -> {
-              if (!endsSooner) {
-                requireProgress(input);
-              }
-            }
-            case ExecEvent.Output output -> out.write(output.bytes());
-            case ExecEvent.Errors said -> {
-              errors.append(new String(said.bytes(), StandardCharsets.UTF_8));
-              errors.setLength(Math.min(errors.length(), KEPT_CHARACTERS));
-            }
-            case ExecEvent.Ended(int code) when code == 0 -> {
-              return errors.toString();
-            }
-            case ExecEvent.Last last ->
-                // File names are the tenant's text, and must not control the provider's terminal.
-                throw new Failure(
-                    "copying ended with exit code %d: %s"
-                        .formatted(last.exitCode(), PlainText.excerpt(errors.toString()).strip()));
-          }
-          left = timeLeft.get();
-        }
+        receive(session, _ -> {}, () -> SILENCE, input::isAlive);
       } finally {
         input.interrupt();
       }
     }
   }
 
-  private static void requireProgress(Thread input) {
-    if (!input.isAlive()) {
-      throw new Failure("copying made no progress for %d minutes".formatted(SILENCE.toMinutes()));
+  private String download(String script, OutputStream out, Supplier<Duration> timeLeft)
+      throws IOException, InterruptedException {
+    try (var confirmed = new ConfirmedOutput(out);
+        var session = session(ConfirmedOutput.command(List.of("sh", "-c", script)))) {
+      Output output =
+          bytes -> {
+            confirmed.write(bytes);
+            if (confirmed.isWhole()) {
+              session.endInput();
+            }
+          };
+      var errors = receive(session, output, timeLeft, () -> false);
+      if (!confirmed.isWhole()) {
+        throw new Failure("the connection was cut off before the end of the data");
+      }
+      return errors;
+    }
+  }
+
+  private ExecSession session(List<String> command) {
+    return new SupervisedSession(
+        command, words -> PodSession.start(client, new PodCommand(pod, words, false)));
+  }
+
+  private interface Output {
+    void write(byte[] bytes) throws IOException;
+  }
+
+  /**
+   * Fails unless the script exits with 0.
+   *
+   * @param timeLeft throws if there is none
+   * @param isSending whether input is still being sent, which excuses the script's silence
+   */
+  private static String receive(
+      ExecSession session, Output out, Supplier<Duration> timeLeft, BooleanSupplier isSending)
+      throws IOException, InterruptedException {
+    var errors = new StringBuilder();
+    while (true) {
+      var left = timeLeft.get();
+      boolean endsSooner = left.compareTo(SILENCE) < 0;
+      switch (session.next(endsSooner ? left : SILENCE).orElse(null)) {
+        case null -> {
+          if (!endsSooner && !isSending.getAsBoolean()) {
+            throw new Failure(
+                "copying made no progress for %d minutes".formatted(SILENCE.toMinutes()));
+          }
+        }
+        case ExecEvent.Output output -> out.write(output.bytes());
+        case ExecEvent.Errors said -> {
+          errors.append(new String(said.bytes(), StandardCharsets.UTF_8));
+          errors.setLength(Math.min(errors.length(), KEPT_CHARACTERS));
+        }
+        case ExecEvent.Ended(int code) when code == 0 -> {
+          return errors.toString();
+        }
+        case ExecEvent.Lost(var why) -> throw new Failure("the connection was cut off: " + why);
+        case ExecEvent.Last last ->
+            // File names are the tenant's text, and must not control the provider's terminal.
+            throw new Failure(
+                "copying ended with exit code %d: %s"
+                    .formatted(last.exitCode(), PlainText.excerpt(errors.toString()).strip()));
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package network.mandala.admin.backup;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,7 @@ record SingleVolumeRestore(Installation target, BackupFolder folder, Console con
     confirm.requireExplicit(
         "the present data of %s, to restore its copy of %s"
             .formatted(name, manifest.timeOf(volume)));
+    requireWholeCopy(volume);
     awaitUnmounted(volume);
     // The data may be older than the release, so its release command must run again.
     FieldManager.CLI.annotate(
@@ -69,6 +71,17 @@ record SingleVolumeRestore(Installation target, BackupFolder folder, Console con
         agent -> notes.add("next, run 'mandala agent resume %s -p %s'".formatted(agent, project)));
     notes.forEach(note -> console.progress("Note: " + PlainText.line(note)));
     return notes;
+  }
+
+  /** Before 0.2.0, a copy could lack its end, and its checksum was taken of what had arrived. */
+  private void requireWholeCopy(Volume volume) {
+    try (var in = folder.readCompressed(volume.path())) {
+      in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      throw refusal(
+          "the copy of %s cannot be read to its end (%s): use another backup"
+              .formatted(volume.name(), Failure.words(e)));
+    }
   }
 
   private void warnOfFlaws(Volume volume) {

@@ -14,8 +14,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -369,8 +371,22 @@ class PartialRestoreIT {
     assertThat(mandala(restore, backup()).failed())
         .contains("--yes", "its copy of 20", "partly good: app.db")
         .contains("last-good-volumes/mandala-project-files/shop-data.tar.gz");
+    writeCopyWithoutItsEnd("volumes/mandala-project-files/shop-data.tar.gz");
+    assertThat(mandala(restore + " --yes", backup()).failed())
+        .contains("nothing was restored", "cannot be read to its end");
     setStatus(project("files"), "{'projectId':'second-owner'}");
     assertThat(mandala(restore + " --yes", backup()).failed()).contains("was deleted after");
+  }
+
+  private void writeCopyWithoutItsEnd(String path) throws IOException {
+    var saved = new BackupFolder(Path.of(backup()));
+    Files.createDirectories(saved.file(path).getParent());
+    try (var out = saved.writeCompressed(path)) {
+      out.write(new byte[1000]);
+    }
+    try (var file = FileChannel.open(saved.file(path), StandardOpenOption.WRITE)) {
+      file.truncate(file.size() - 1);
+    }
   }
 
   private void loseLedger() {
