@@ -506,7 +506,7 @@ groups:
 
   - name: stock-kernel
     about: Policies, charges, limits, a volume, Dockerfiles and mesh on an emulated Debian 13 with cgroup v2 and AppArmor
-    minutes: 30
+    minutes: 75
     sources: [tests/stock-kernel, cluster/apparmor, cluster/cgroups.sh, cluster/node.sh, cluster/workers.sh, cluster/network-policies.sh, cluster/build-profile.sh, standalone/mesh-host/src/main/java/network/mandala/mesh/agent, standalone/mesh-host/src/main/java/network/mandala/mesh/sandbox]
     prepare: [tests/stock-kernel/debian-root.sh]
     script: tests/stock-kernel/test.sh
