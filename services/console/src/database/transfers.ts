@@ -1,7 +1,7 @@
 /** Carries dumps between the browser and a database's one-off pod. */
 import { ApiError, operation } from '../api/client';
 import { whileAttended } from '../terminal/attended';
-import { download, upload } from '../terminal/exec';
+import { type AgentPath, download, upload } from '../terminal/exec';
 import { inOneOffPod, type OneOff, poll } from '../terminal/oneOff';
 import { checkGzip, packDump } from './dump';
 import { type Engine, tool } from './engines';
@@ -14,10 +14,10 @@ const NOTE = 'note: ';
 
 const lines = (text = '') => text.split('\n').filter(Boolean);
 
-function runTool(database: Database, doing: string, command: string[], input?: Blob) {
+function inToolsPod<T>(database: Database, doing: string, run: (path: AgentPath, pod: string) => Promise<T>) {
   return inOneOffPod(database, (pod) => {
     database.progress(doing);
-    return upload(`/projects/${database.project}/agents/${database.agent}`, pod, command, input);
+    return run(`/projects/${database.project}/agents/${database.agent}`, pod);
   });
 }
 
@@ -53,10 +53,7 @@ async function ask({ project, agent, engine, progress }: Database, kind: keyof t
 /** The dump is in gzip, and whole. */
 export async function exportDump(database: Database): Promise<Blob> {
   try {
-    const output = await inOneOffPod(database, (pod) => {
-      database.progress('Receiving the dump');
-      return download(`/projects/${database.project}/agents/${database.agent}`, pod, tool('export'));
-    });
+    const output = await inToolsPod(database, 'Receiving the dump', (path, pod) => download(path, pod, tool('export')));
     await checkGzip(output);
     return output;
   } catch (error) {
@@ -77,15 +74,21 @@ export function importDump(database: Database, file: Blob): Promise<Staged> {
       const dump = await packDump(file);
       const all = await operation(database.project, 'database.list', { agent: database.agent });
       if (!all.some(({ name, backups }) => name === database.engine && backups?.length)) await ask(database, 'backup');
-      const { output, errors } = await runTool(database, 'Sending the dump and checking it', tool('stage'), dump);
+      const { output, errors } = await inToolsPod(database, 'Sending the dump and checking it', (path, pod) =>
+        upload(path, pod, tool('stage'), dump),
+      );
       const [previous = '', imported = ''] = lines(await output.text()).slice(-2);
+      // Kubernetes can report a broken connection as success.
+      if (!imported) throw new Error('the connection was cut off');
       undo = wayBack(previous);
       return { previous, imported, notes: lines(errors).flatMap((line) => (line.startsWith(NOTE) ? line.slice(NOTE.length) : [])) };
     },
     deleteBackup: (backup) => ask(database, 'deletion', backup),
     restore: (backup) => ask(loading, 'restore', backup),
     async discard(dump) {
-      const { output } = await runTool(database, 'Removing the dump, which could not be loaded', tool('discard', dump));
+      const output = await inToolsPod(database, 'Removing the dump, which could not be loaded', (path, pod) =>
+        download(path, pod, tool('discard', dump)),
+      );
       return (await output.text()).trim() === 'changed';
     },
   });

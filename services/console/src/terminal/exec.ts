@@ -79,7 +79,7 @@ export async function pipe(
 }
 
 /** containerd sends no exit code while unread input is waiting. So a shell prints a mark if the command fails, and reads the rest. */
-export const upload = (agentPath: AgentPath, pod: string, command: string[], input?: Blob) =>
+export const upload = (agentPath: AgentPath, pod: string, command: string[], input: Blob) =>
   pipe(agentPath, { pod, command: ['/bin/sh', '-c', DRAIN_INPUT, FAILURE_MARK, ...command] }, input);
 
 /** Kubernetes drops what a slow reader has not taken when a command ends. So a shell prints a mark behind the output, and waits for a line. */
