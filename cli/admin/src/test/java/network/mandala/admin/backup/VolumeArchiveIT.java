@@ -112,6 +112,19 @@ class VolumeArchiveIT {
     assertThat(restored.resolve("kept")).hasContent("2");
   }
 
+  @Test
+  void aFileThatChangesAgainAfterItWasReadIsNamed() throws IOException {
+    run(
+        scratch,
+        """
+        mkdir bin
+        printf '#!/bin/sh\\nsleep 0.1; echo line >>log; exec %s "$@"\\n' "$(command -v find)" >bin/find
+        chmod +x bin/find
+        """);
+
+    assertThat(copyAndRestore().problem()).endsWith("changed while they were read (1 in all: log)");
+  }
+
   /** 40 MB are more than the script buffers. Between two connections, there is no log. */
   @ParameterizedTest
   @CsvSource({
@@ -210,7 +223,7 @@ class VolumeArchiveIT {
     var report =
         run(
             scratch,
-            "WRITERS_WAIT_SECONDS=60 sh -c %s 2>&1 >copy.tar.gz"
+            "PATH=$PWD/bin:$PATH WRITERS_WAIT_SECONDS=60 sh -c %s 2>&1 >copy.tar.gz"
                 .formatted(ShellWords.quote(VolumeArchive.script(volume.toString()))));
     run(
         scratch,

@@ -185,7 +185,8 @@ my $start = now();
 select undef, undef, undef, 0.02;
 pack_databases();
 pack_the_rest();
-each_name(quiet_output(@FIND, qw(! -type d -newerct), $start, qw(! -newerct), now(), '-print0'), sub {
+# A busy file changes again before find reaches it. Only a time far ahead is ignored, because it stems from a wrong clock.
+each_name(quiet_output(@FIND, qw(! -type d -newerct), $start, qw(! -newerct), '@' . (time + 3600), '-print0'), sub {
   flaw('changed', $_[0]) unless $packed{ $_[0] };
 });
 close STDOUT && close $gzip or die "gzip ended with status $?\n";
