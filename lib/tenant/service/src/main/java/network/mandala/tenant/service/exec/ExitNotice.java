@@ -13,7 +13,8 @@ final class ExitNotice {
   /** For printf, with the exit code. Its first byte is rare, so other text is not held back. */
   static final String FORMAT = "\\001mandala: exit code %s\\n";
 
-  private static final Pattern LINE = Pattern.compile("\\x01mandala: exit code ([0-9]{1,3})\n");
+  private static final String START = "\1mandala: exit code ";
+  private static final Pattern LINE = Pattern.compile(START + "([0-9]{1,3})\n");
 
   private OptionalInt exitCode = OptionalInt.empty();
 
@@ -54,7 +55,7 @@ final class ExitNotice {
       return text.substring(0, line.start()) + text.substring(line.end());
     }
     int start = text.lastIndexOf(1);
-    if (start >= 0 && !line.region(start, text.length()).lookingAt() && line.hitEnd()) {
+    if (start >= 0 && START.startsWith(text.substring(start).replaceFirst("[0-9]{1,3}\\z", ""))) {
       held = text.substring(start);
     }
     return text.substring(0, text.length() - held.length());
