@@ -12,14 +12,16 @@ import network.mandala.tenant.api.exec.ExecSession;
 import network.mandala.tenant.api.exec.TerminalSize;
 
 /**
- * One of Mandala's own commands, under a shell that reports its exit code and, after a failure,
- * reads the rest of the input. Kubernetes' own report is not enough: containerd sends none while
- * unread input is waiting, and one that a closing connection loses arrives as success. Users'
- * commands run without this shell, because it would change their process group and show up in their
- * searches.
+ * One of Mandala's own commands, under a shell that reports its exit code and then reads the rest
+ * of the input. Kubernetes' own report is not enough: containerd sends none while unread input is
+ * waiting, and one that a closing connection loses arrives as success. Users' commands run without
+ * this shell, because it would change their process group and show up in their searches.
  */
 public final class SupervisedSession implements ExecSession {
-  /** The trap lets the shell reap a command that is being ended. Its own remarks are dropped. */
+  /**
+   * The trap lets the shell reap a command that is being ended. Its own remarks are dropped. It
+   * also reads on after a success, because a tunnel ends with 0 when its server stops reading.
+   */
   private static final String SUPERVISE =
       """
       trap exit TERM
@@ -27,7 +29,7 @@ public final class SupervisedSession implements ExecSession {
       (exec "$@" 2>&9 9>&-)
       set -- "$?"
       printf '%s' "$1" >&9
-      [ "$1" = 0 ] || cat >/dev/null
+      cat >/dev/null
       exit "$1"
       """
           .formatted(ExitNotice.FORMAT);

@@ -3,14 +3,13 @@ package network.mandala.tenant.service.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SupervisedSessionTest {
   @ParameterizedTest
-  @CsvSource({"exit 3, 3", "kill -s KILL $$, 137"})
-  void theShellReportsAFailureAndThenTakesTheRestOfTheInput(String script, int exitCode)
+  @CsvSource({"exit 0, 0", "exit 3, 3", "kill -s KILL $$, 137"})
+  void theShellReportsTheExitCodeAndThenTakesTheRestOfTheInput(String script, int exitCode)
       throws Exception {
     var shell = new ProcessBuilder(SupervisedSession.wrap(List.of("sh", "-c", script))).start();
 
@@ -21,13 +20,5 @@ class SupervisedSessionTest {
 
     assertThat(shell.waitFor()).isEqualTo(exitCode);
     assertThat(shell.errorReader().readLine()).isNull();
-  }
-
-  @Test
-  void afterASuccessItEndsWithoutWaitingForTheInput() throws Exception {
-    var shell = new ProcessBuilder(SupervisedSession.wrap(List.of("true"))).start();
-
-    assertThat(shell.waitFor()).isZero();
-    assertThat(shell.getErrorStream()).hasContent("\1mandala: exit code 0");
   }
 }
