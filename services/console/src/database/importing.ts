@@ -7,6 +7,15 @@ export interface Staged {
   notes: string[];
 }
 
+const NOTE = 'note: ';
+
+/** Reads the lines that staging printed. Kubernetes can report a broken connection as success, and then the names are missing. */
+export function readStaged(output: string[], errors: string[]): Staged {
+  const [previous, imported] = output.slice(-2);
+  if (!previous || !imported) throw new Error('the connection was cut off');
+  return { previous, imported, notes: errors.flatMap((line) => (line.startsWith(NOTE) ? line.slice(NOTE.length) : [])) };
+}
+
 /** The provider has reported the failure. After any other error, the request may still succeed. */
 export class RequestFailed extends Error {}
 

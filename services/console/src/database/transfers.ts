@@ -5,12 +5,11 @@ import { type AgentPath, download, upload } from '../terminal/exec';
 import { inOneOffPod, type OneOff, poll } from '../terminal/oneOff';
 import { checkGzip, packDump } from './dump';
 import { type Engine, tool } from './engines';
-import { RequestFailed, RequestRefused, runImport, type Staged } from './importing';
+import { readStaged, RequestFailed, RequestRefused, runImport, type Staged } from './importing';
 
 export type Database = OneOff & { engine: Engine };
 
 const REQUEST_MINUTES = 60;
-const NOTE = 'note: ';
 
 const lines = (text = '') => text.split('\n').filter(Boolean);
 
@@ -77,11 +76,9 @@ export function importDump(database: Database, file: Blob): Promise<Staged> {
       const { output, errors } = await inToolsPod(database, 'Sending the dump and checking it', (path, pod) =>
         upload(path, pod, tool('stage'), dump),
       );
-      const [previous = '', imported = ''] = lines(await output.text()).slice(-2);
-      // Kubernetes can report a broken connection as success.
-      if (!imported) throw new Error('the connection was cut off');
-      undo = wayBack(previous);
-      return { previous, imported, notes: lines(errors).flatMap((line) => (line.startsWith(NOTE) ? line.slice(NOTE.length) : [])) };
+      const staged = readStaged(lines(await output.text()), lines(errors));
+      undo = wayBack(staged.previous);
+      return staged;
     },
     deleteBackup: (backup) => ask(database, 'deletion', backup),
     restore: (backup) => ask(loading, 'restore', backup),

@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { packDump } from '../../src/database/dump';
 import { withBackupTimes } from '../../src/database/engines';
-import { type ImportSteps, RequestFailed, RequestRefused, runImport } from '../../src/database/importing';
+import { type ImportSteps, readStaged, RequestFailed, RequestRefused, runImport } from '../../src/database/importing';
 
 const SQL = "insert into t values ('Zoë');\r\n";
 const pack = (content: Buffer) => packDump(new Blob([new Uint8Array(content)]));
@@ -22,6 +22,11 @@ test('an empty, cut or zipped dump is not sent', async () => {
 
 test('the two backups of an import can be told apart', () => {
   expect(withBackupTimes('20260101T100007Z and 20260101T100008Z')).toMatch(/\d:\d\d:07 and .*\d:\d\d:08$/);
+});
+
+test('a dump counts as staged only if the names of both backups arrived', () => {
+  expect(readStaged(['old', 'new'], ['checking', 'note: no users'])).toEqual({ previous: 'old', imported: 'new', notes: ['no users'] });
+  for (const output of [[], ['old']]) expect(() => readStaged(output, [])).toThrow('cut off');
 });
 
 const FULL = new Error("it grows once this import is deleted: 'mandala database delete-backup a redis 20260101T000000Z'");
