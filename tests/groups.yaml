@@ -74,6 +74,7 @@ groups:
       - tests.docs.*Test
       - tests.docs.YamlIT
       - tests.compatibility.CompatibilityTest
+      - admin.rollback.CompatibilityLevelTest
       - suite.{Benchmarks,DocumentedCommands,GroupInputs,Structure,TestGroups,TestNames}Test
     script: .ci/lint
     reads: ["**"]

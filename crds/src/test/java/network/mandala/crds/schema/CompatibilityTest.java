@@ -23,7 +23,7 @@ class CompatibilityTest {
       throws IOException {
     var crd = Crds.generate(kind);
 
-    for (var release : List.of("45642b3", "4ab611b0", "aafff766", "d252304c")) {
+    for (var release : List.of("45642b3", "4ab611b0", "aafff766", "d252304c", "b3620170")) {
       var before =
           (ObjectNode)
               Crds.YAML.readTree(RELEASED.resolve(release).resolve(Crds.fileName(crd)).toFile());

@@ -170,7 +170,7 @@ class ChartIT {
       })
   void isUpgradedWithTheReusedValuesOfEveryRelease(String set, @TempDir Path folder)
       throws Exception {
-    for (var release : List.of("45642b3", "4ab611b0", "aafff766", "d252304c")) {
+    for (var release : List.of("45642b3", "4ab611b0", "aafff766", "d252304c", "b3620170")) {
       assertRendersWith(
           RELEASED.resolve("values-" + release + ".yaml"), set, folder.resolve(release));
     }

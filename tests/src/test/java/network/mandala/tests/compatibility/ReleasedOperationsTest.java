@@ -19,7 +19,7 @@ class ReleasedOperationsTest {
   private final Schemas schemas = new Schemas();
 
   @ParameterizedTest
-  @ValueSource(strings = {"aafff766", "d252304c"})
+  @ValueSource(strings = {"aafff766", "d252304c", "b3620170"})
   void everyOperationKeepsItsRouteArgumentsAndResult(String release) throws IOException {
     var file = new File("src/test/resources/compatibility/operations-" + release + ".yaml");
 

@@ -14,7 +14,8 @@ import java.util.List;
 /** The files that a released commit wrote, unpacked into a folder. */
 record Fixture(Path folder) {
   /** The released commits, from the oldest to the newest. */
-  static final List<String> RELEASES = List.of("45642b3", "4ab611b0", "aafff766", "d252304c");
+  static final List<String> RELEASES =
+      List.of("45642b3", "4ab611b0", "aafff766", "d252304c", "b3620170");
 
   static final ObjectMapper JSON = new ObjectMapper();
 

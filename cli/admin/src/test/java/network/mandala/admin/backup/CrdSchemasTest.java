@@ -36,7 +36,7 @@ class CrdSchemasTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"45642b3", "4ab611b0", "aafff766", "d252304c"})
+  @ValueSource(strings = {"45642b3", "4ab611b0", "aafff766", "d252304c", "b3620170"})
   void everyFieldOfAReleaseCanBeRestored(String release) throws IOException {
     for (var kind : Stream.of(ResourceKind.values()).filter(ResourceKind::isCustom).toList()) {
       var current =

@@ -11,16 +11,18 @@ import org.junit.jupiter.api.Test;
 class CompatibilityLevelTest {
 
   @Test
-  void theChartHasAHigherLevelThanEveryRecordedRelease() throws IOException {
+  void theChartHasAHigherLevelThanEveryEarlierRelease() throws IOException {
     var metadata =
         new YAMLMapper().readTree(Releases.ROOT.resolve("charts/mandala/Chart.yaml").toFile());
 
     int level = new StoredChart(Json.object().set("metadata", metadata)).level();
+    var releases = Files.readString(Releases.ROOT.resolve("docs/providers/upgrade.md"));
+    boolean isReleased = releases.contains("\n| " + metadata.path("version").asText() + " |");
 
     try (var records = Files.list(Releases.ROOT.resolve("crds/src/test/resources/released"))) {
       assertThat(level)
           .as("mandala.network/compatibility-level in Chart.yaml")
-          .isEqualTo(records.filter(Files::isDirectory).count() + 1);
+          .isEqualTo(records.filter(Files::isDirectory).count() + (isReleased ? 0 : 1));
     }
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReleasedToolsTest {
   @ParameterizedTest
-  @ValueSource(strings = {"aafff766", "d252304c"})
+  @ValueSource(strings = {"aafff766", "d252304c", "b3620170"})
   void everyToolTakesTheArgumentsThatItTook(String release) throws IOException {
     var file = new File("src/test/resources/compatibility/mcp-tools-" + release + ".yaml");
     var byDefault =
